@@ -63,7 +63,7 @@ async function buildOneFile(entryFileNames: string, source: string, minify: bool
     publicDir: false,
     ssr: { noExternal: true },
     build: {
-      ssr: at(`src/hosts/${source}`),
+      ssr: at(source),
       outDir: at('out/main'),
       emptyOutDir: false,
       target: 'node20',
@@ -97,12 +97,12 @@ function compileAhead(file: string): void {
 const quickStarts: Plugin = {
   name: 'quick-starts',
   async closeBundle() {
-    await buildOneFile('sh.cjs', 'cli/sh/main.ts', true);
-    await buildOneFile('app.cjs', 'cli/main.ts', false);
-    await buildOneFile('server.cjs', 'server/main.ts', 'locals');
+    await buildOneFile('sh.cjs', 'src/features/console/cli/main.ts', true);
+    await buildOneFile('app.cjs', 'src/hosts/cli/main.ts', false);
+    await buildOneFile('server.cjs', 'src/hosts/server/main.ts', 'locals');
     for (const name of ['app.cjs', 'server.cjs']) compileAhead(at(`out/main/${name}`));
-    await buildOneFile('app-start.cjs', 'cli/cached-start.ts', true);
-    await buildOneFile('sh-start.cjs', 'cli/sh/cached-start.ts', true);
+    await buildOneFile('app-start.cjs', 'src/hosts/cli/cached-start.ts', true);
+    await buildOneFile('sh-start.cjs', 'src/features/console/cli/cached-start.ts', true);
   },
 };
 
@@ -148,7 +148,7 @@ export default defineConfig({
     },
   },
   renderer: {
-    root: at('src/view'),
+    root: at('src/hosts/renderer'),
     base: './',
     plugins: [vue(), notices],
     worker: { format: 'es' },
@@ -165,7 +165,7 @@ export default defineConfig({
       minify: true,
       chunkSizeWarningLimit: 6000,
       rolldownOptions: {
-        input: at('src/view/index.html'),
+        input: at('src/hosts/renderer/index.html'),
         // What the page needs to begin is one script and one style sheet: each request costs browser and host some ms.
         output: { codeSplitting: { groups: [{ name: 'window', tags: ['$initial'] }] } },
       },

@@ -8,26 +8,13 @@ import vue from 'eslint-plugin-vue';
 import vueParser from 'vue-eslint-parser';
 
 const pureFiles = [
-  'base',
-  'model',
-  'values',
-  'wire',
-  'client',
-  'tasks',
-  'transfer',
-  'recipes',
-  'lenses',
-  'ensemble',
-  'contract',
-  'lab',
-  'monitoring',
-  'offline',
-  'simulator',
-  'services',
-].map((layer) => `src/${layer}/**/*.ts`);
+  'src/{core,server}/**/*.ts',
+  'src/{app,features/*}/{contract,core,service}/**/*.ts',
+  'src/features/*/contract.ts',
+];
 
 const insteadOf = {
-  'take a Clock (src/base/clock.ts)': [
+  'take a Clock (src/core/base/clock.ts)': [
     'Date',
     'performance',
     'setTimeout',
@@ -39,8 +26,8 @@ const insteadOf = {
     'queueMicrotask',
     'requestAnimationFrame',
   ],
-  'take a Random (src/base/random.ts)': ['crypto'],
-  'take a Logger (src/base/logger.ts)': ['console'],
+  'take a Random (src/core/base/random.ts)': ['crypto'],
+  'take a Logger (src/core/base/logger.ts)': ['console'],
   'use Uint8Array and the routines of src/base': ['Buffer', 'TextEncoder', 'TextDecoder', 'atob', 'btoa'],
   'let the host hand it in': [
     'process',
@@ -152,12 +139,12 @@ export default tseslint.config(
       'no-restricted-globals': ['error', ...pureGlobals],
       'no-restricted-properties': [
         'error',
-        { object: 'Math', property: 'random', message: 'Pure layer: take a Random (src/base/random.ts).' },
+        { object: 'Math', property: 'random', message: 'Pure layer: take a Random (src/core/base/random.ts).' },
       ],
     },
   },
   {
-    files: ['src/platform/**/*.ts'],
+    files: ['src/platform/**/*.ts', 'src/features/*/node/**/*.ts'],
     rules: {
       'no-restricted-globals': [
         'error',

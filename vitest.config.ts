@@ -30,7 +30,7 @@ const extendedFiles = [
   'test/sim/{recipes,week,undo}.test.ts',
   'test/sim/quorum/{ensemble,first-start}.test.ts',
   'test/unit/transfer/engine-weather.test.ts',
-  'test/tooling/{check-*,layers-doc}.test.ts',
+  'test/tooling/check-*.test.ts',
 ];
 
 /** These depend on the cryptography library, so they run a second time in Electron, which has BoringSSL. */

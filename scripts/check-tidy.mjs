@@ -6,7 +6,7 @@
 import ts from 'typescript';
 import { report, rootFromArguments } from './lib/check-command.mjs';
 import { filesBelow, isSource, lineOf, scriptsOf, textOf, walk } from './lib/sources.mjs';
-import { zoneOf } from './layers.mjs';
+import { findLayer } from './layers.mjs';
 
 const FILE_LINES_MAX = 400;
 const FUNCTION_LINES_MAX = 70;
@@ -102,7 +102,7 @@ function syntaxFault(file, node) {
     return 'default export: export a name';
   }
   if (ts.isExportSpecifier(node) && node.name.text === 'default') return 'default export: export a name';
-  return zoneOf(file)?.pure ? impurity(node) : undefined;
+  return findLayer(file)?.runtime === 'pure' ? impurity(node) : undefined;
 }
 
 /** @param {ts.Node} node */

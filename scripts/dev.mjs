@@ -46,8 +46,8 @@ const lock = await takeInstanceLock(devDirectory);
 if (lock === null) fail(`Another dev server is already running in ${root}. Use that one, or stop it first.`, 1);
 
 const { default: buildConfig } = await importSource('electron.vite.config.ts');
-const { SECURITY_HEADERS } = await importSource('src/hosts/security-headers.ts');
-const { SOCKET_PATH, SESSION_PATH, KEY_PATH, FILES_PATH } = await importSource('src/contract/wire-api.ts');
+const { SECURITY_HEADERS } = await importSource('src/app/node/security-headers.ts');
+const { SOCKET_PATH, SESSION_PATH, KEY_PATH, FILES_PATH } = await importSource('src/app/contract/wire-api.ts');
 
 const appDirectory = join(devDirectory, 'app');
 const backend = new BackendProcess({ appDirectory, dataDirectory: join(devDirectory, 'data'), log });

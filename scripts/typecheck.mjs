@@ -10,9 +10,8 @@ const nativeCompiler = join(root, 'node_modules', 'typescript-native', 'bin', 't
 const vueCompiler = join(root, 'node_modules', 'vue-tsc', 'bin', 'vue-tsc.js');
 
 const steps = [
-  // Every other layer of the backend is a reference of src/hosts.
-  [nativeCompiler, '--build', 'src/hosts', 'scripts'],
-  ['--max-semi-space-size=64', vueCompiler, '--project', 'src/view'],
+  [nativeCompiler, '--build', 'src/tsconfig.node.json', 'scripts'],
+  ['--max-semi-space-size=64', vueCompiler, '--project', 'src/tsconfig.view.json'],
   [nativeCompiler, '--project', 'test'],
 ];
 for (const step of steps) {

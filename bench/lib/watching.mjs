@@ -14,7 +14,7 @@ export const CLI = fileURLToPath(new URL('../../out/main/cli.js', import.meta.ur
 /** @param {readonly (number | undefined)[]} ports */
 export const hostsOf = (ports) => ports.map((port) => `${host}:${port}`).join(',');
 
-/** @param {string} hosts @returns {Promise<import('../../src/client/api.ts').ZooKeeper>} */
+/** @param {string} hosts @returns {Promise<import('../../src/core/client/api.ts').ZooKeeper>} */
 export const openSession = async (hosts) =>
   (await import(new URL('../../out/main/client.js', import.meta.url).href)).connect(hosts, {
     sessionTimeoutMs: 40_000,

@@ -62,7 +62,7 @@ export async function watchBackend({ root, appDirectory, mainConfig, onBuilt, on
 
 /**
  * Creates the layout of an installed package. The backend looks for its files next to the nearest package.json
- * (src/hosts/app-files.ts), so it starts its servers from this build and never touches the production build.
+ * (src/app/node/app-files.ts), so it starts its servers from this build and never touches the production build.
  *
  * @param {string} root
  * @param {string} appDirectory

@@ -21,12 +21,12 @@ const ENTRY = 'test/sim/quorum/ensemble/main.ts';
  */
 const SMALL = [
   {
-    file: 'src/ensemble/log/snapshot-writer.ts',
+    file: 'src/server/log/snapshot-writer.ts',
     find: 'const CHUNK_BYTES = 64 * 1024;',
     replace: 'const CHUNK_BYTES = 150;',
   },
   {
-    file: 'src/ensemble/replication/leader/committed-log.ts',
+    file: 'src/server/replication/leader/committed-log.ts',
     find: 'export const COMMIT_LOG_COUNT = 500;',
     replace: 'export const COMMIT_LOG_COUNT = 25;',
   },

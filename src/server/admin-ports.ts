@@ -1,6 +1,6 @@
 /** The ports of the AdminServer and of the metrics. What cannot be opened is told, and the server serves all the same. */
 
-import { errorMessage } from '../base/thrown.ts';
+import { errorMessage } from '../core/base/thrown.ts';
 import { adminHandler, metricsHandler } from './admin/http/answer.ts';
 import type { HttpHandler, HttpListener } from './admin/http/http-exchange.ts';
 import type { AdminControl } from './admin/admin-control.ts';

@@ -3,17 +3,17 @@
  * they are applied, and who asked for them. Out: `key=value` pairs in Apache's order, a tab between two.
  */
 
-import { formatAcl, type Acl } from '../model/acl.ts';
-import { isCreateMode } from '../model/create-mode.ts';
-import { WireError } from '../model/errors.ts';
-import { formatId } from '../model/zxid.ts';
-import { nullableUstring } from '../wire/jute/codec.ts';
-import { CreateRequest } from '../wire/operations/create.ts';
-import { CreateTtlRequest } from '../wire/operations/create-ttl.ts';
-import { DeleteRequest } from '../wire/operations/delete.ts';
-import { MultiRequest } from '../wire/operations/multi.ts';
-import { SetAclRequest } from '../wire/operations/set-acl.ts';
-import { SetDataRequest } from '../wire/operations/set-data.ts';
+import { formatAcl, type Acl } from '../core/model/acl.ts';
+import { isCreateMode } from '../core/model/create-mode.ts';
+import { WireError } from '../core/model/errors.ts';
+import { formatId } from '../core/model/zxid.ts';
+import { nullableUstring } from '../core/wire/jute/codec.ts';
+import { CreateRequest } from '../core/wire/operations/create.ts';
+import { CreateTtlRequest } from '../core/wire/operations/create-ttl.ts';
+import { DeleteRequest } from '../core/wire/operations/delete.ts';
+import { MultiRequest } from '../core/wire/operations/multi.ts';
+import { SetAclRequest } from '../core/wire/operations/set-acl.ts';
+import { SetDataRequest } from '../core/wire/operations/set-data.ts';
 import type { AccessControl } from './processors/auth/access-control.ts';
 import { decodeBody } from './processors/prepare/prepare-context.ts';
 import { Op, type Request } from './processors/request.ts';

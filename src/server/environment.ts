@@ -1,15 +1,15 @@
 /** Everything that a server is given from outside: time, chance, disk, network. */
 
-import type { Clock } from '../base/clock.ts';
-import type { Logger } from '../base/logger.ts';
-import type { Random } from '../base/random.ts';
+import type { Clock } from '../core/base/clock.ts';
+import type { Logger } from '../core/base/logger.ts';
+import type { Random } from '../core/base/random.ts';
 import type { AuditSink } from './audit-trail.ts';
 import type { ListenHttp } from './admin/http/http-exchange.ts';
 import type { Listen } from './clients/listener.ts';
-import type { MessageDigests } from '../base/message-digests.ts';
+import type { MessageDigests } from '../core/base/message-digests.ts';
 import type { StreamCodec } from './log/stream-codec.ts';
 import type { Storage } from './log/storage.ts';
-import type { EventSink } from '../model/server-events.ts';
+import type { EventSink } from '../core/model/server-events.ts';
 
 /** What the machine says about itself, for the words that show it. */
 export interface HostFacts {

@@ -3,8 +3,8 @@
  * nodes go, old files are purged.
  */
 
-import type { CancelTimer, Clock } from '../base/clock.ts';
-import type { Logger } from '../base/logger.ts';
+import type { CancelTimer, Clock } from '../core/base/clock.ts';
+import type { Logger } from '../core/base/logger.ts';
 import type { ClientConnections } from './clients/client-connections.ts';
 import type { ClientRequests } from './clients/client-requests.ts';
 import { purge } from './log/purge.ts';

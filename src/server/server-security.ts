@@ -1,6 +1,6 @@
 /** Builds a server's access control, SASL authentication and audit trail from its settings. */
 
-import { NO_BYTES } from '../base/bytes.ts';
+import { NO_BYTES } from '../core/base/bytes.ts';
 import { AuditTrail, type AuditSink } from './audit-trail.ts';
 import type { ClientConnections } from './clients/client-connections.ts';
 import { ConfigError } from './config/config-error.ts';

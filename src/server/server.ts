@@ -5,8 +5,8 @@
 import type { AdminControl } from './admin/admin-control.ts';
 import type { AdminView } from './admin/admin-view.ts';
 import type { HttpListener } from './admin/http/http-exchange.ts';
-import { UsageError } from '../model/errors.ts';
-import { formatId } from '../model/zxid.ts';
+import { UsageError } from '../core/model/errors.ts';
+import { formatId } from '../core/model/zxid.ts';
 import { openAdminPorts } from './admin-ports.ts';
 import { ClientPorts } from './clients/client-ports.ts';
 import { readServerConfig, type ServerConfig } from './config/server-config.ts';

@@ -4,9 +4,9 @@
  * Must hold: `onDurable` is told a zxid only when the disk has it.
  */
 
-import type { Clock } from '../base/clock.ts';
-import type { Logger } from '../base/logger.ts';
-import { below, type Random } from '../base/random.ts';
+import type { Clock } from '../core/base/clock.ts';
+import type { Logger } from '../core/base/logger.ts';
+import { below, type Random } from '../core/base/random.ts';
 import { SnapshotCodecs, type Compression } from './log/compression.ts';
 import { writeSnapshot } from './log/snapshot-writer.ts';
 import { TxnLog } from './log/txn-log.ts';

@@ -4,7 +4,7 @@
  * order persist, send, apply, answer (roles/role.ts).
  */
 
-import type { ErrorCode } from '../model/error-code.ts';
+import type { ErrorCode } from '../core/model/error-code.ts';
 import { answerWord } from './admin/four-letter-words.ts';
 import type { AdminView } from './admin/admin-view.ts';
 import type { EnsembleView } from './admin/ensemble-view.ts';

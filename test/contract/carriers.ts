@@ -4,14 +4,14 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { WebSocket } from 'ws';
-import type { Logger } from '../../src/base/logger.ts';
-import { silentLogger } from '../../src/base/logger.ts';
-import { encodeFrame } from '../../src/hosts/message-pack.ts';
-import { serveView, type OpenDoor } from '../../src/hosts/view-session.ts';
+import type { Logger } from '../../src/core/base/logger.ts';
+import { silentLogger } from '../../src/core/base/logger.ts';
+import { encodeFrame } from '../../src/app/node/message-pack.ts';
+import { serveView, type OpenDoor } from '../../src/app/node/view-session.ts';
 import { startWebHost } from '../../src/hosts/web/web-host.ts';
-import type { Link } from '../../src/view/api/link.ts';
-import { memoryPair } from '../../src/view/api/memory-link.ts';
-import { webSocketLink } from '../../src/view/api/websocket-link.ts';
+import type { Link } from '../../src/app/view/api/link.ts';
+import { memoryPair } from '../../src/app/view/api/memory-link.ts';
+import { webSocketLink } from '../../src/app/view/api/websocket-link.ts';
 import { enterWeb, linkOptions } from '../support/web-page.ts';
 
 export interface View {

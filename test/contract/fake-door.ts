@@ -1,8 +1,8 @@
 /** A dispatcher that does what its commands say, for tests of what carries them. */
 
-import type { Failure } from '../../src/contract/shapes.ts';
-import type { CallOutcome } from '../../src/contract/wire-api.ts';
-import type { CallDoor, OpenDoor } from '../../src/hosts/view-session.ts';
+import type { Failure } from '../../src/app/contract/shapes.ts';
+import type { CallOutcome } from '../../src/app/contract/wire-api.ts';
+import type { CallDoor, OpenDoor } from '../../src/app/node/view-session.ts';
 
 export const FAILURE: Failure = {
   kind: 'answer',

@@ -1,8 +1,8 @@
 /** One body of tests over every way from a view to the host. */
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { LogLevel } from '../../src/base/logger.ts';
-import { ApiError, createApi, type Api } from '../../src/view/api/api-client.ts';
+import type { LogLevel } from '../../src/core/base/logger.ts';
+import { ApiError, createApi, type Api } from '../../src/app/view/api/api-client.ts';
 import { carriers, type Carrier, type View } from './carriers.ts';
 import { FAILURE, fakeDoors, type FakeDoors } from './fake-door.ts';
 

@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { silentLogger } from '../../src/base/logger.ts';
-import { VIEW_FRAME_BYTES_MAX } from '../../src/contract/wire-api.ts';
+import { silentLogger } from '../../src/core/base/logger.ts';
+import { VIEW_FRAME_BYTES_MAX } from '../../src/app/contract/wire-api.ts';
 import { startWebHost, type WebHost } from '../../src/hosts/web/web-host.ts';
-import { createApi } from '../../src/view/api/api-client.ts';
-import type { Link, LinkState } from '../../src/view/api/link.ts';
-import { webSocketLink } from '../../src/view/api/websocket-link.ts';
+import { createApi } from '../../src/app/view/api/api-client.ts';
+import type { Link, LinkState } from '../../src/app/view/api/link.ts';
+import { webSocketLink } from '../../src/app/view/api/websocket-link.ts';
 import { enterWeb, linkOptions, type Entered } from '../support/web-page.ts';
 import { fakeDoors } from './fake-door.ts';
 

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { DESKTOP_FAILED } from '../../src/hosts/exit-codes.ts';
+import { DESKTOP_FAILED } from '../../src/app/node/exit-codes.ts';
 import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
 import { describeWith } from '../support/requirements.ts';
 import { createDataDirectory, spawnApp, stageApp, type LaunchOptions } from './support/app.ts';

@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import type { ProfileDraft } from '../../src/contract/connections.ts';
+import type { ProfileDraft } from '../../src/app/contract/connections.ts';
 import { describeWith } from '../support/requirements.ts';
 import { axeFindings } from './support/accessible.ts';
 import { gallery } from './support/browser.ts';

@@ -5,7 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { CONSOLE_LINES_MAX } from '../../src/contract/console.ts';
+import { CONSOLE_LINES_MAX } from '../../src/features/console/contract.ts';
 import { describeWith } from '../support/requirements.ts';
 import { axeFindings } from './support/accessible.ts';
 import { gallery } from './support/browser.ts';

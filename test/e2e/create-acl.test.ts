@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
-import { formatAcl, parseAcl, type Acl } from '../../src/model/acl.ts';
+import { formatAcl, parseAcl, type Acl } from '../../src/core/model/acl.ts';
 import { startCreateFaultProxy } from '../support/create-fault-proxy.ts';
 import { describeWith } from '../support/requirements.ts';
 import { gallery } from './support/browser.ts';

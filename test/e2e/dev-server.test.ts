@@ -8,7 +8,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { SESSION_PATH, SOCKET_PATH, bearer, socketProtocols } from '../../src/contract/wire-api.ts';
+import { SESSION_PATH, SOCKET_PATH, bearer, socketProtocols } from '../../src/app/contract/wire-api.ts';
 import { guardProcess, temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
 import { launchBrowser, shot, shotWhenFailed } from './support/browser.ts';
@@ -138,7 +138,7 @@ describeWith(['chromium'], 'the dev server', () => {
 
   test('shows an edit of a component without reloading the page', async () => {
     const loadedAt = await page.evaluate(() => performance.timeOrigin);
-    const file = join(root, 'src/view/App.vue');
+    const file = join(root, 'src/app/view/App.vue');
     writeFileSync(file, readFileSync(file, 'utf8').replace('<main ', '<p>Edited component</p><main '));
     await page.getByText('Edited component').waitFor();
     expect(await page.evaluate(() => performance.timeOrigin)).toBe(loadedAt);

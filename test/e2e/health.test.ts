@@ -3,8 +3,8 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { METRIC_NAMES } from '../../src/monitoring/metrics.ts';
-import { DAY, MINUTE } from '../../src/monitoring/units.ts';
+import { METRIC_NAMES } from '../../src/features/health/core/metrics.ts';
+import { DAY, MINUTE } from '../../src/features/health/core/units.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWith } from '../support/requirements.ts';
 import { axeFindings } from './support/accessible.ts';

@@ -6,7 +6,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 // In the page's own functions the name is the browser's.
 import { WebSocket as NodeSocket } from 'ws';
-import { decodeFrame, encodeFrame } from '../../src/hosts/message-pack.ts';
+import { decodeFrame, encodeFrame } from '../../src/app/node/message-pack.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
 import { addressIn, zooscope, type Run } from './hosts-support.ts';

@@ -2,9 +2,9 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { nodeLockStore } from '../../src/platform/lab/lock-stores.ts';
+import { nodeLockStore } from '../../src/features/comparisons/node/lock-stores.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
-import { modelStore, type LockStore } from '../../src/services/comparisons/lock-store.ts';
+import { modelStore, type LockStore } from '../../src/features/comparisons/service/lock-store.ts';
 import { describeWith } from '../support/requirements.ts';
 import { axeFindings } from './support/accessible.ts';
 import { gallery } from './support/browser.ts';

@@ -5,7 +5,7 @@
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Profile } from '../../src/contract/connections.ts';
+import type { Profile } from '../../src/app/contract/connections.ts';
 import { prepareReconfigurable, reconfig, type Reconfigurable } from '../support/reconfigurable.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';

@@ -1,7 +1,7 @@
 /** Servers that are saved as production keep their safeguards under a second connection name. */
 
 import { expect, test } from 'vitest';
-import { PROFILE_DEFAULTS } from '../../src/contract/connections.ts';
+import { PROFILE_DEFAULTS } from '../../src/app/contract/connections.ts';
 import { describeWith } from '../support/requirements.ts';
 import { gallery } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';

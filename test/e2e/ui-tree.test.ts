@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { connect, Op } from '../../src/hosts/library/client.ts';
-import type { Api } from '../../src/view/api/api-client.ts';
+import type { Api } from '../../src/app/view/api/api-client.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { closePages, gallery, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';

@@ -2,10 +2,10 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { below, seededRandom } from '../../src/base/random.ts';
-import { minifyJson } from '../../src/values/json-text.ts';
-import { closeValue, inexactLayers, openValue } from '../../src/values/open-value.ts';
-import { chainOf, valueText } from '../../src/values/value-text.ts';
+import { below, seededRandom } from '../../src/core/base/random.ts';
+import { minifyJson } from '../../src/core/values/json-text.ts';
+import { closeValue, inexactLayers, openValue } from '../../src/core/values/open-value.ts';
+import { chainOf, valueText } from '../../src/core/values/value-text.ts';
 import { startApp } from '../interop/services-app.ts';
 import { startJavaProgram, type JavaProgram } from '../support/java-program.ts';
 import { describeWith, requireParts } from '../support/requirements.ts';

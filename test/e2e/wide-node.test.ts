@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
-import type { Api } from '../../src/view/api/api-client.ts';
+import type { Api } from '../../src/app/view/api/api-client.ts';
 import { describeWith } from '../support/requirements.ts';
 import { shot } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';

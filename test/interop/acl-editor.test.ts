@@ -1,10 +1,10 @@
 /** ACL writes of the window on Apache ZooKeeper: the preview matches the job, and lost replies are resolved. */
 
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import type { ZooKeeper } from '../../src/client/api.ts';
-import { aclKey, type AclChangeMode } from '../../src/model/acl-change.ts';
-import { formatAcl, parseAcl, type Acl } from '../../src/model/acl.ts';
-import { buildAclPreview, buildSetAclWork, countZnodes } from '../../src/view/stores/acl-preview.ts';
+import type { ZooKeeper } from '../../src/core/client/api.ts';
+import { aclKey, type AclChangeMode } from '../../src/core/model/acl-change.ts';
+import { formatAcl, parseAcl, type Acl } from '../../src/core/model/acl.ts';
+import { buildAclPreview, buildSetAclWork, countZnodes } from '../../src/app/view/stores/acl-preview.ts';
 import { apacheHas } from '../support/apache-releases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWith } from '../support/requirements.ts';

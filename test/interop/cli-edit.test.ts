@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { encodeValue } from '../../src/values/open-value.ts';
+import { encodeValue } from '../../src/core/values/open-value.ts';
 import { CLI, zooscope } from '../e2e/hosts-support.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';

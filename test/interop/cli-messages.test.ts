@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { PROFILE_DEFAULTS } from '../../src/contract/connections.ts';
+import { PROFILE_DEFAULTS } from '../../src/app/contract/connections.ts';
 import { CLI } from '../e2e/hosts-support.ts';
 import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';

@@ -2,10 +2,10 @@
 
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { WatchedEvent } from '../../src/client/api.ts';
-import { CreateMode } from '../../src/model/create-mode.ts';
-import { SessionExpiredError } from '../../src/model/errors.ts';
-import { AddWatchMode } from '../../src/model/watch.ts';
+import type { WatchedEvent } from '../../src/core/client/api.ts';
+import { CreateMode } from '../../src/core/model/create-mode.ts';
+import { SessionExpiredError } from '../../src/core/model/errors.ts';
+import { AddWatchMode } from '../../src/core/model/watch.ts';
 import { topologies, type ServersHandle } from '../support/embedded.ts';
 import { startApacheEnsemble } from '../support/apache.ts';
 import { describeWith } from '../support/requirements.ts';

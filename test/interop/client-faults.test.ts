@@ -2,11 +2,11 @@
 
 import { createServer, type AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { ConnectionLostError, SessionExpiredError, WireError } from '../../src/model/errors.ts';
-import { CreateMode } from '../../src/model/create-mode.ts';
-import { AddWatchMode } from '../../src/model/watch.ts';
-import type { StateChange } from '../../src/client/api.ts';
-import { fourLetterWord } from '../../src/client/four-letter.ts';
+import { ConnectionLostError, SessionExpiredError, WireError } from '../../src/core/model/errors.ts';
+import { CreateMode } from '../../src/core/model/create-mode.ts';
+import { AddWatchMode } from '../../src/core/model/watch.ts';
+import type { StateChange } from '../../src/core/client/api.ts';
+import { fourLetterWord } from '../../src/core/client/four-letter.ts';
 import { probeHandshake, probeSocket } from '../support/probe.ts';
 import { topologies, type ServersHandle } from '../support/embedded.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';

@@ -10,12 +10,12 @@ import { freePort } from '../support/ports.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
-import { ANYONE, Perms } from '../../src/model/acl.ts';
-import { CreateMode } from '../../src/model/create-mode.ts';
-import { standForElection, takeLock } from '../../src/recipes/client/lock.ts';
-import { openQueue } from '../../src/recipes/client/queue.ts';
-import { register, type Registration } from '../../src/recipes/client/registration.ts';
-import { newId, type Parts } from '../../src/recipes/client/steady.ts';
+import { ANYONE, Perms } from '../../src/core/model/acl.ts';
+import { CreateMode } from '../../src/core/model/create-mode.ts';
+import { standForElection, takeLock } from '../../src/core/recipes/client/lock.ts';
+import { openQueue } from '../../src/core/recipes/client/queue.ts';
+import { register, type Registration } from '../../src/core/recipes/client/registration.ts';
+import { newId, type Parts } from '../../src/core/recipes/client/steady.ts';
 import { bytes, codeOf, nodeRandom, readyClient, text, until } from './client-support.ts';
 
 const REPOSITORY = join(import.meta.dirname, '../..');

@@ -5,10 +5,10 @@
 
 import { existsSync } from 'node:fs';
 import { afterEach, describe } from 'vitest';
-import type { ClientOptions, WatchedEvent, Watcher, ZooKeeper } from '../../src/client/api.ts';
-import { connectZooKeeper } from '../../src/client/connect-zookeeper.ts';
-import { ZooError } from '../../src/model/errors.ts';
-import { eventName } from '../../src/model/watch.ts';
+import type { ClientOptions, WatchedEvent, Watcher, ZooKeeper } from '../../src/core/client/api.ts';
+import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
+import { ZooError } from '../../src/core/model/errors.ts';
+import { eventName } from '../../src/core/model/watch.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
 import { installNodeText } from '../../src/platform/runtime/node-text.ts';

@@ -2,18 +2,18 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createHash } from 'node:crypto';
-import { OPEN_ACL, Perms, type Acl } from '../../src/model/acl.ts';
-import { CreateMode } from '../../src/model/create-mode.ts';
+import { OPEN_ACL, Perms, type Acl } from '../../src/core/model/acl.ts';
+import { CreateMode } from '../../src/core/model/create-mode.ts';
 import {
   AuthFailedError,
   CancelledError,
   KeeperError,
   SessionExpiredError,
   UsageError,
-} from '../../src/model/errors.ts';
-import { AddWatchMode, WatcherType } from '../../src/model/watch.ts';
-import { MultiError } from '../../src/client/multi-error.ts';
-import type { MultiOp, RequestRecord, StateChange } from '../../src/client/api.ts';
+} from '../../src/core/model/errors.ts';
+import { AddWatchMode, WatcherType } from '../../src/core/model/watch.ts';
+import { MultiError } from '../../src/core/client/multi-error.ts';
+import type { MultiOp, RequestRecord, StateChange } from '../../src/core/client/api.ts';
 import { topologies, type ServersHandle } from '../support/embedded.ts';
 import { apacheHas } from '../support/apache-releases.ts';
 import { bySuite } from '../support/soak.ts';

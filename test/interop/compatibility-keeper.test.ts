@@ -1,8 +1,8 @@
 /** The compatibility suite on the stand-ins for ClickHouse Keeper, and what only Keeper needs. */
 
 import { describe, expect, test } from 'vitest';
-import type { TransferWork } from '../../src/contract/transfer.ts';
-import type { Feature } from '../../src/model/capabilities.ts';
+import type { TransferWork } from '../../src/app/contract/jobs.ts';
+import type { Feature } from '../../src/core/model/capabilities.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { startKeeper } from '../support/keeper.ts';
 import { KEEPER_RELEASES } from '../support/keeper/releases.ts';

@@ -1,10 +1,10 @@
 /** What a user does with the app, the console and the library, run unchanged against each supported server. */
 
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { TransferJob, TransferWork } from '../../src/contract/transfer.ts';
+import type { TransferJob, TransferWork } from '../../src/app/contract/jobs.ts';
 import * as library from '../../src/hosts/library/client.ts';
-import { formatAcl, parseAcl } from '../../src/model/acl.ts';
-import { FEATURES, type Feature } from '../../src/model/capabilities.ts';
+import { formatAcl, parseAcl } from '../../src/core/model/acl.ts';
+import { FEATURES, type Feature } from '../../src/core/model/capabilities.ts';
 import { temporaryDirectory } from '../support/process-guard.ts';
 import { text } from '../unit/services/harness.ts';
 import { memoryLogs } from '../unit/services/memory-logs.ts';

@@ -1,9 +1,9 @@
 /** The client during rolling upgrades of a real Apache ensemble, when its members support different operations. */
 
 import { expect, test } from 'vitest';
-import type { ZooKeeper } from '../../src/client/api.ts';
-import { CreateMode } from '../../src/model/create-mode.ts';
-import { AddWatchMode, EventType } from '../../src/model/watch.ts';
+import type { ZooKeeper } from '../../src/core/client/api.ts';
+import { CreateMode } from '../../src/core/model/create-mode.ts';
+import { AddWatchMode, EventType } from '../../src/core/model/watch.ts';
 import { resolveApacheEngine, startApacheReleaseEnsemble } from '../support/apache-maven.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';

@@ -1,7 +1,7 @@
 /** The compatibility suite on one Apache release of each minor line. docs/servers.md has the results. */
 
 import { expect, test } from 'vitest';
-import type { Feature } from '../../src/model/capabilities.ts';
+import type { Feature } from '../../src/core/model/capabilities.ts';
 import { startApacheRelease } from '../support/apache-maven.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';

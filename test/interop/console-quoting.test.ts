@@ -1,8 +1,8 @@
 /** A differential test: the same lines go to Apache's zkCli and to the console, and the trees are compared. */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { below, seededRandom } from '../../src/base/random.ts';
-import { asCommand } from '../../src/model/as-command.ts';
+import { below, seededRandom } from '../../src/core/base/random.ts';
+import { asCommand } from '../../src/core/model/as-command.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';

@@ -1,6 +1,6 @@
 /** A console of the window, as a test types into it. */
 
-import type { ConsoleLine } from '../../src/contract/console.ts';
+import type { ConsoleLine } from '../../src/features/console/contract.ts';
 import type { RealApp } from './services-app.ts';
 
 export interface Printed {

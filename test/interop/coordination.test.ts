@@ -4,9 +4,9 @@
  */
 
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import type { Coordination } from '../../src/contract/coordination.ts';
-import { below, seededRandom } from '../../src/base/random.ts';
-import { newInstance } from '../../src/view/components/services/new-instance.ts';
+import type { Coordination } from '../../src/features/coordination/contract.ts';
+import { below, seededRandom } from '../../src/core/base/random.ts';
+import { newInstance } from '../../src/features/coordination/view/services/new-instance.ts';
 import { zooscope } from '../e2e/hosts-support.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startCurator, type Curator } from '../support/curator.ts';

@@ -3,11 +3,11 @@
 import { mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { CreateMode } from '../../src/model/create-mode.ts';
-import { inspectFiles } from '../../src/offline/inspect.ts';
-import { newestTree } from '../../src/offline/moments.ts';
-import { PastSessions } from '../../src/services/data-dir/past-sessions.ts';
-import type { RememberedSessions } from '../../src/services/sessions/remembered.ts';
+import { CreateMode } from '../../src/core/model/create-mode.ts';
+import { inspectFiles } from '../../src/features/data-dir/core/inspect.ts';
+import { newestTree } from '../../src/features/data-dir/core/moments.ts';
+import { PastSessions } from '../../src/features/data-dir/service/past-sessions.ts';
+import type { RememberedSessions } from '../../src/features/sessions/service/remembered.ts';
 import { startApacheRelease } from '../support/apache-maven.ts';
 import { apacheLauncher, startApacheStandalone } from '../support/apache.ts';
 import { openDataDir, summariseVerdict, watch } from '../support/inspect-data-dir.ts';

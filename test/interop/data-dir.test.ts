@@ -5,9 +5,9 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rm, truncate, writeFile } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { ZooKeeper } from '../../src/client/api.ts';
-import { appDataDisk } from '../../src/hosts/app-data-disk.ts';
-import { formatId } from '../../src/model/zxid.ts';
+import type { ZooKeeper } from '../../src/core/client/api.ts';
+import { appDataDisk } from '../../src/features/data-dir/node/app-data-disk.ts';
+import { formatId } from '../../src/core/model/zxid.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';

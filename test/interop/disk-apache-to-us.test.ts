@@ -1,11 +1,11 @@
 /** Apache's server writes a data directory, by itself or killed; our code recovers it and must have the same tree. */
 
 import { expect, test } from 'vitest';
-import { formatId, parseId } from '../../src/model/zxid.ts';
-import { encode } from '../../src/wire/jute/encode.ts';
-import { CreateRequest } from '../../src/wire/operations/create.ts';
-import { CreateTtlRequest } from '../../src/wire/operations/create-ttl.ts';
-import { OPEN_ACL } from '../../src/model/acl.ts';
+import { formatId, parseId } from '../../src/core/model/zxid.ts';
+import { encode } from '../../src/core/wire/jute/encode.ts';
+import { CreateRequest } from '../../src/core/wire/operations/create.ts';
+import { CreateTtlRequest } from '../../src/core/wire/operations/create-ttl.ts';
+import { OPEN_ACL } from '../../src/core/model/acl.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { connectRaw } from '../support/raw-client.ts';

@@ -6,8 +6,8 @@
 import { cpSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { StorageError } from '../../src/ensemble/log/storage-error.ts';
-import { formatId } from '../../src/model/zxid.ts';
+import { StorageError } from '../../src/server/log/storage-error.ts';
+import { formatId } from '../../src/core/model/zxid.ts';
 import { apacheHas } from '../support/apache-releases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { temporaryDirectory } from '../support/process-guard.ts';

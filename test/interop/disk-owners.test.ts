@@ -5,9 +5,9 @@
 
 import { cpSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { OPEN_ACL } from '../../src/model/acl.ts';
-import { encode } from '../../src/wire/jute/encode.ts';
-import { CreateTtlRequest } from '../../src/wire/operations/create-ttl.ts';
+import { OPEN_ACL } from '../../src/core/model/acl.ts';
+import { encode } from '../../src/core/wire/jute/encode.ts';
+import { CreateTtlRequest } from '../../src/core/wire/operations/create-ttl.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { temporaryDirectory } from '../support/process-guard.ts';

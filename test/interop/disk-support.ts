@@ -1,12 +1,12 @@
 /** For tests that pass data directories between Apache's server and our code. */
 
 import { join } from 'node:path';
-import { recover, type Recovered } from '../../src/ensemble/log/recovery.ts';
-import { ZkDatabase } from '../../src/ensemble/tree/zk-database.ts';
-import type { Storage } from '../../src/ensemble/log/storage.ts';
-import type { Stat } from '../../src/model/stat.ts';
+import { recover, type Recovered } from '../../src/server/log/recovery.ts';
+import { ZkDatabase } from '../../src/server/tree/zk-database.ts';
+import type { Storage } from '../../src/server/log/storage.ts';
+import type { Stat } from '../../src/core/model/stat.ts';
 import { nodeStorage } from '../../src/platform/server/node-storage.ts';
-import { SnapshotCodecs } from '../../src/ensemble/log/compression.ts';
+import { SnapshotCodecs } from '../../src/server/log/compression.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
 import type { KazooAcl, KazooClient } from '../support/kazoo.ts';
 import type { ServerHandle } from '../support/server-process.ts';

@@ -1,13 +1,13 @@
 /** Our code writes a data directory; Apache's server starts on it, must have the same tree, and goes on with it. */
 
 import { expect, test } from 'vitest';
-import { seededRandom } from '../../src/base/random.ts';
-import type { Compression } from '../../src/ensemble/log/compression.ts';
-import { purge } from '../../src/ensemble/log/purge.ts';
-import { writeSnapshot } from '../../src/ensemble/log/snapshot-writer.ts';
-import { TxnLog } from '../../src/ensemble/log/txn-log.ts';
-import type { ZkDatabase } from '../../src/ensemble/tree/zk-database.ts';
-import { encodeTransaction } from '../../src/ensemble/txn/transaction-codec.ts';
+import { seededRandom } from '../../src/core/base/random.ts';
+import type { Compression } from '../../src/server/log/compression.ts';
+import { purge } from '../../src/server/log/purge.ts';
+import { writeSnapshot } from '../../src/server/log/snapshot-writer.ts';
+import { TxnLog } from '../../src/server/log/txn-log.ts';
+import type { ZkDatabase } from '../../src/server/tree/zk-database.ts';
+import { encodeTransaction } from '../../src/server/txn/transaction-codec.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { temporaryDirectory } from '../support/process-guard.ts';

@@ -4,10 +4,10 @@
  */
 
 import { expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../src/base/random.ts';
-import { logsOf } from '../../src/ensemble/log/file-names.ts';
-import { readLog } from '../../src/ensemble/log/log-format.ts';
-import { WatchManagers, type WatchKind } from '../../src/ensemble/watches/watch-managers.ts';
+import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
+import { logsOf } from '../../src/server/log/file-names.ts';
+import { readLog } from '../../src/server/log/log-format.ts';
+import { WatchManagers, type WatchKind } from '../../src/server/watches/watch-managers.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { connectRaw, jute, parseReply, type RawClient } from '../support/raw-client.ts';
 import { describeWith } from '../support/requirements.ts';

@@ -4,11 +4,11 @@
  */
 
 import { expect } from 'vitest';
-import type { ZooKeeper } from '../../src/client/api.ts';
-import { below, seededRandom, type Random } from '../../src/base/random.ts';
-import { CreateMode } from '../../src/model/create-mode.ts';
-import { ZooError } from '../../src/model/errors.ts';
-import type { Stat } from '../../src/model/stat.ts';
+import type { ZooKeeper } from '../../src/core/client/api.ts';
+import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
+import { CreateMode } from '../../src/core/model/create-mode.ts';
+import { ZooError } from '../../src/core/model/errors.ts';
+import type { Stat } from '../../src/core/model/stat.ts';
 import { explainHistory, type Action, type Operation } from '../support/history/linearise.ts';
 import { complainOfOrder, type Answered } from '../support/history/orders.ts';
 import { complainOfPresence, type Ephemeral, type Listing } from '../support/history/presence.ts';

@@ -5,7 +5,7 @@
  */
 
 import { test } from 'vitest';
-import { below, seededRandom } from '../../src/base/random.ts';
+import { below, seededRandom } from '../../src/core/base/random.ts';
 import { embeddedLauncher, type ServerHandle } from '../support/embedded.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { describeWith } from '../support/requirements.ts';

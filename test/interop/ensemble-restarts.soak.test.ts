@@ -6,7 +6,7 @@
  */
 
 import { expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../src/base/random.ts';
+import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
 import { startMixedEnsemble, type ServerHandle, type ServersHandle } from '../support/embedded.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startLoad, type LoadReport } from './ensemble-load.ts';

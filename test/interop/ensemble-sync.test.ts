@@ -8,7 +8,7 @@ import { describeWith } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import { bySuite } from '../support/soak.ts';
-import { writeSnapshot } from '../../src/ensemble/log/snapshot-writer.ts';
+import { writeSnapshot } from '../../src/server/log/snapshot-writer.ts';
 import { codecs, recoverDirectory, storageOf } from './disk-support.ts';
 import { expectEqualTrees, treeOf, until, waitForSameZxid, writeSome } from './ensemble-support.ts';
 import { startWithLeader3 } from './quorum-support.ts';

@@ -9,7 +9,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, statSync, symlinkSync, writ
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { appFiles } from '../../src/hosts/app-files.ts';
+import { appFiles } from '../../src/app/node/app-files.ts';
 import { addressIn, zooscope } from '../e2e/hosts-support.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { enterWeb } from '../support/web-page.ts';

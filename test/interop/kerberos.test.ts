@@ -5,7 +5,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { connectZooKeeper } from '../../src/client/connect-zookeeper.ts';
+import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { keytabPrincipals } from '../../src/platform/kerberos/keytab.ts';
 import { nodeKerberos } from '../../src/platform/kerberos/node-kerberos.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';

@@ -3,13 +3,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { connectZooKeeper } from '../../src/client/connect-zookeeper.ts';
-import { fourLetterWord } from '../../src/client/four-letter.ts';
-import { direct, type KubernetesAccess } from '../../src/contract/access.ts';
+import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
+import { fourLetterWord } from '../../src/core/client/four-letter.ts';
+import { direct, type KubernetesAccess } from '../../src/app/contract/access.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { nodeWays } from '../../src/platform/way/node-way.ts';
-import type { Way } from '../../src/services/ports.ts';
+import { nodeWays } from '../../src/platform/routes/node-way.ts';
+import type { Way } from '../../src/app/service/ports.ts';
 import { zooscope } from '../e2e/hosts-support.ts';
 import { startApp } from '../e2e/support/app.ts';
 import { startApacheStandalone } from '../support/apache.ts';

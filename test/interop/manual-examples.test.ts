@@ -5,10 +5,10 @@
 
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { direct } from '../../src/contract/access.ts';
-import { KEY_TABLES } from '../../src/ensemble/config/keys/keys.ts';
+import { direct } from '../../src/app/contract/access.ts';
+import { KEY_TABLES } from '../../src/server/config/keys/keys.ts';
 import { nodeLogFolder } from '../../src/platform/transfer/log-folder.ts';
-import { accessFormOf, accessOfForm } from '../../src/view/components/connection/access-form.ts';
+import { accessFormOf, accessOfForm } from '../../src/app/view/components/connection/access-form.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone } from '../support/embedded.ts';
 import { openDesk, type Desk } from '../support/manual/desk.ts';
 import { beginningOf, EXPECTED } from '../support/manual/expected.ts';

@@ -1,7 +1,7 @@
 /** Locks and their like, tried out from the app by two clients beside each other, on a real server. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { PracticeClient, PracticeWho } from '../../src/contract/practice.ts';
+import type { PracticeClient, PracticeWho } from '../../src/features/playground/contract.ts';
 import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
 import { text } from '../unit/services/harness.ts';
 import { startApp, until, type RealApp } from './services-app.ts';

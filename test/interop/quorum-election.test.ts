@@ -9,10 +9,10 @@ import {
   makeMembership,
   parseMembershipText,
   type Membership,
-} from '../../src/ensemble/replication/quorum/membership.ts';
-import { readLearnerPacket, type LearnerPacket } from '../../src/wire/quorum/learner-packets.ts';
-import { STATE } from '../../src/wire/quorum/notification.ts';
-import { QuorumPacketDecoder } from '../../src/wire/quorum/quorum-packet.ts';
+} from '../../src/server/replication/quorum/membership.ts';
+import { readLearnerPacket, type LearnerPacket } from '../../src/core/wire/quorum/learner-packets.ts';
+import { STATE } from '../../src/core/wire/quorum/notification.ts';
+import { QuorumPacketDecoder } from '../../src/core/wire/quorum/quorum-packet.ts';
 import { apacheLauncher } from '../support/apache.ts';
 import { startElectionHost } from '../support/election-host.ts';
 import { freePorts } from '../support/ports.ts';

@@ -2,11 +2,11 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
-import type { ZooKeeper } from '../../src/client/api.ts';
-import { ANYONE, Perms } from '../../src/model/acl.ts';
-import { count } from '../../src/recipes/client/counter.ts';
-import { takeLock } from '../../src/recipes/client/lock.ts';
-import { openQueue } from '../../src/recipes/client/queue.ts';
+import type { ZooKeeper } from '../../src/core/client/api.ts';
+import { ANYONE, Perms } from '../../src/core/model/acl.ts';
+import { count } from '../../src/core/recipes/client/counter.ts';
+import { takeLock } from '../../src/core/recipes/client/lock.ts';
+import { openQueue } from '../../src/core/recipes/client/queue.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { describeWith } from '../support/requirements.ts';

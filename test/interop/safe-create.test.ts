@@ -1,8 +1,8 @@
 /** Creating znodes on an Apache server: inherited ACLs, masked ACLs, lost replies and undo. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Params } from '../../src/contract/contract.ts';
-import { CREATOR_ALL_ACL, OPEN_ACL, formatAcl } from '../../src/model/acl.ts';
+import type { Params } from '../../src/app/contract/contract.ts';
+import { CREATOR_ALL_ACL, OPEN_ACL, formatAcl } from '../../src/core/model/acl.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startCreateFaultProxy, type CreateFaultProxy } from '../support/create-fault-proxy.ts';
 import { describeWith } from '../support/requirements.ts';

@@ -5,7 +5,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../src/base/random.ts';
+import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
 import { startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
 import { framed, mutate } from '../support/mutate.ts';
 import { connectRaw, connectRequestPayload, type RawClient } from '../support/raw-client.ts';

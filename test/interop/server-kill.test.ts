@@ -9,7 +9,7 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../src/base/random.ts';
+import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
 import { connectRaw, jute, parseReply, type RawClient } from '../support/raw-client.ts';

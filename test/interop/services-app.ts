@@ -1,7 +1,7 @@
 /** The services on this machine's real sockets and clock, called through the dispatcher the way a view calls them. */
 
 import * as v from 'valibot';
-import { PROFILE_DEFAULTS, type ProfileDraft } from '../../src/contract/connections.ts';
+import { PROFILE_DEFAULTS, type ProfileDraft } from '../../src/app/contract/connections.ts';
 import {
   COMMANDS,
   type CommandName,
@@ -9,22 +9,22 @@ import {
   type EventPayload,
   type Params,
   type Result,
-} from '../../src/contract/contract.ts';
-import type { Failure } from '../../src/contract/shapes.ts';
-import { silentLogger } from '../../src/base/logger.ts';
-import { CONFIG_PATH } from '../../src/model/zpath.ts';
-import { createDispatcher, type Dispatcher } from '../../src/hosts/dispatcher.ts';
-import { nodeConsoleMachine } from '../../src/platform/console/console-machine.ts';
-import { nodeLockStore } from '../../src/platform/lab/lock-stores.ts';
+} from '../../src/app/contract/contract.ts';
+import type { Failure } from '../../src/app/contract/shapes.ts';
+import { silentLogger } from '../../src/core/base/logger.ts';
+import { CONFIG_PATH } from '../../src/core/model/zpath.ts';
+import { createDispatcher, type Dispatcher } from '../../src/app/node/dispatcher.ts';
+import { nodeConsoleMachine } from '../../src/features/console/node/console-machine.ts';
+import { nodeLockStore } from '../../src/features/comparisons/node/lock-stores.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { nodeDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeHash } from '../../src/platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
 import { nodeResolver } from '../../src/platform/network/node-resolver.ts';
 import { nodeTransport } from '../../src/platform/network/node-transport.ts';
-import { nodeWays } from '../../src/platform/way/node-way.ts';
-import type { LocalServers, Ports, TransferPorts } from '../../src/services/ports.ts';
-import { createServices, type Services } from '../../src/services/services.ts';
+import { nodeWays } from '../../src/platform/routes/node-way.ts';
+import type { LocalServers, Ports, TransferPorts } from '../../src/app/service/ports.ts';
+import { createServices, type Services } from '../../src/app/service/services.ts';
 import { readFile } from 'node:fs/promises';
 import { memoryTransfer } from '../unit/services/memory-logs.ts';
 import { fakeLocalServers, memorySecrets, memoryStore } from '../unit/services/harness.ts';

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Lab, LabServer } from '../../src/contract/local-ensemble.ts';
+import type { Lab, LabServer } from '../../src/features/local-ensemble/contract.ts';
 import { builtLocalServers, labOptions } from '../support/lab-options.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { text } from '../unit/services/harness.ts';

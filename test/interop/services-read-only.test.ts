@@ -1,10 +1,10 @@
 /** What the app shows and does when the ensemble has lost its quorum, and its last server is read-only. */
 
 import { expect, test } from 'vitest';
-import { direct } from '../../src/contract/access.ts';
-import type { ProfileDraft } from '../../src/contract/connections.ts';
+import { direct } from '../../src/app/contract/access.ts';
+import type { ProfileDraft } from '../../src/app/contract/connections.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { nodeWays } from '../../src/platform/way/node-way.ts';
+import { nodeWays } from '../../src/platform/routes/node-way.ts';
 import { apacheLauncher } from '../support/apache.ts';
 import { embeddedLauncher } from '../support/embedded.ts';
 import { Authority } from '../support/certificates.ts';

@@ -2,11 +2,11 @@
 
 import { createServer, type AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { seededRandom } from '../../src/base/random.ts';
-import { connectZooKeeper } from '../../src/client/connect-zookeeper.ts';
-import type { ProfileDraft } from '../../src/contract/connections.ts';
-import { ANYONE, OPEN_ACL, Perms } from '../../src/model/acl.ts';
-import { parseSampleTree, writeSampleTree } from '../../src/services/local-ensemble/sample-tree.ts';
+import { seededRandom } from '../../src/core/base/random.ts';
+import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
+import type { ProfileDraft } from '../../src/app/contract/connections.ts';
+import { ANYONE, OPEN_ACL, Perms } from '../../src/core/model/acl.ts';
+import { parseSampleTree, writeSampleTree } from '../../src/features/local-ensemble/service/sample-tree.ts';
 import { apacheHas } from '../support/apache-releases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';

@@ -1,7 +1,7 @@
 /** How `ssl.ciphersuites` becomes the options of a TLS context, in each runtime. */
 
 import { expect, test } from 'vitest';
-import { readPortTls } from '../../src/ensemble/config/tls-settings.ts';
+import { readPortTls } from '../../src/server/config/tls-settings.ts';
 import { USES_BORINGSSL } from '../../src/platform/runtime/crypto-library.ts';
 import { planCipherSuites } from '../../src/platform/tls/cipher-suites.ts';
 

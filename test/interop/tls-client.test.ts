@@ -3,16 +3,16 @@
 import { connect, createServer as createPlainServer, type Server, type Socket } from 'node:net';
 import { createServer, type TlsOptions } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { WayFailure, WayStep } from '../../src/client/transport.ts';
-import { direct, type Access, type TlsAccess } from '../../src/contract/access.ts';
-import type { CertificateReport } from '../../src/model/certificate.ts';
+import type { WayFailure, WayStep } from '../../src/core/client/transport.ts';
+import { direct, type Access, type TlsAccess } from '../../src/app/contract/access.ts';
+import type { CertificateReport } from '../../src/core/model/certificate.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { nodeWays } from '../../src/platform/way/node-way.ts';
-import { Looks } from '../../src/platform/way/first-words.ts';
-import { tcpDial } from '../../src/platform/way/tcp-dial.ts';
-import { tlsDial } from '../../src/platform/way/tls/tls-dial.ts';
-import { TlsFiles } from '../../src/platform/way/tls/tls-files.ts';
-import type { Way } from '../../src/services/ports.ts';
+import { nodeWays } from '../../src/platform/routes/node-way.ts';
+import { Looks } from '../../src/platform/routes/first-words.ts';
+import { tcpDial } from '../../src/platform/routes/tcp-dial.ts';
+import { tlsDial } from '../../src/platform/routes/tls/tls-dial.ts';
+import { TlsFiles } from '../../src/platform/routes/tls/tls-files.ts';
+import type { Way } from '../../src/app/service/ports.ts';
 import { Authority, type Certificate } from '../support/certificates.ts';
 import { describeWith } from '../support/requirements.ts';
 

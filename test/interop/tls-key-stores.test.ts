@@ -4,7 +4,7 @@ import { copyFileSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { connect, createServer } from 'node:tls';
 import { beforeAll, expect, test } from 'vitest';
-import { readTlsSettings } from '../../src/ensemble/config/tls-settings.ts';
+import { readTlsSettings } from '../../src/server/config/tls-settings.ts';
 import { Unreadable } from '../../src/platform/key-files/contents.ts';
 import { readPkcs12 } from '../../src/platform/key-files/pkcs12.ts';
 import { loadSecureOptions } from '../../src/platform/tls/stores.ts';

@@ -2,7 +2,7 @@
 
 import { setMaxListeners } from 'node:events';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { AnyTransferWork, TransferJob } from '../../src/contract/transfer.ts';
+import type { AnyTransferWork, TransferJob } from '../../src/app/contract/jobs.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';

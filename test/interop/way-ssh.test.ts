@@ -10,9 +10,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { direct } from '../../src/contract/access.ts';
-import type { ProfileDraft } from '../../src/contract/connections.ts';
-import type { Question } from '../../src/contract/questions.ts';
+import { direct } from '../../src/app/contract/access.ts';
+import type { ProfileDraft } from '../../src/app/contract/connections.ts';
+import type { Question } from '../../src/app/contract/questions.ts';
 import { PASSPHRASE, startBastion, type BastionServer, type HostEntry } from '../support/bastion.ts';
 import { startPasswordBastion } from '../support/password-bastion.ts';
 import { startApacheStandalone } from '../support/apache.ts';
@@ -20,8 +20,8 @@ import { removeTemporaryDirectory, temporaryDirectory } from '../support/process
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { nodeWays } from '../../src/platform/way/node-way.ts';
-import { sshTunnels } from '../../src/platform/way/ssh/ssh-route.ts';
+import { nodeWays } from '../../src/platform/routes/node-way.ts';
+import { sshTunnels } from '../../src/platform/routes/ssh/ssh-route.ts';
 import { draftFor, startApp, until, type RealApp } from './services-app.ts';
 
 describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {

@@ -4,17 +4,17 @@
  */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { connectZooKeeper } from '../../src/client/connect-zookeeper.ts';
-import { fourLetterWord } from '../../src/client/four-letter.ts';
+import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
+import { fourLetterWord } from '../../src/core/client/four-letter.ts';
 import { probeHandshake } from '../support/probe.ts';
-import type { WayFailure, WayStep } from '../../src/client/transport.ts';
-import { direct, type Access, type TlsAccess } from '../../src/contract/access.ts';
+import type { WayFailure, WayStep } from '../../src/core/client/transport.ts';
+import { direct, type Access, type TlsAccess } from '../../src/app/contract/access.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { nodeWays } from '../../src/platform/way/node-way.ts';
-import { sshTunnels, type OpenTunnel } from '../../src/platform/way/ssh/ssh-route.ts';
-import type { AccessSecrets, Way } from '../../src/services/ports.ts';
-import { findSessions } from '../../src/services/sessions/find-sessions.ts';
+import { nodeWays } from '../../src/platform/routes/node-way.ts';
+import { sshTunnels, type OpenTunnel } from '../../src/platform/routes/ssh/ssh-route.ts';
+import type { AccessSecrets, Way } from '../../src/app/service/ports.ts';
+import { findSessions } from '../../src/features/sessions/service/find-sessions.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startBastion, type BastionServer } from '../support/bastion.ts';
 import { Authority, type Certificate } from '../support/certificates.ts';

@@ -2,10 +2,10 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { Lab } from '../../src/contract/local-ensemble.ts';
+import type { Lab } from '../../src/features/local-ensemble/contract.ts';
 import { accepts } from '../../src/platform/processes/node-processes.ts';
-import { createApi, type Api } from '../../src/view/api/api-client.ts';
-import { webSocketLink } from '../../src/view/api/websocket-link.ts';
+import { createApi, type Api } from '../../src/app/view/api/api-client.ts';
+import { webSocketLink } from '../../src/app/view/api/websocket-link.ts';
 import { addressIn } from '../e2e/hosts-support.ts';
 import { closePages, openPage, shot } from '../e2e/support/browser.ts';
 import { labOptions } from '../support/lab-options.ts';

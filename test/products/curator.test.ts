@@ -2,8 +2,8 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { CoordinationReport } from '../../src/contract/coordination.ts';
-import { isBreakable } from '../../src/view/components/locks/lock-rows.ts';
+import type { CoordinationReport } from '../../src/features/coordination/contract.ts';
+import { isBreakable } from '../../src/features/coordination/view/locks/lock-rows.ts';
 import { startApp, type RealApp } from '../interop/services-app.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo } from '../support/kazoo.ts';

@@ -2,8 +2,8 @@
 
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { kafka as lens } from '../../src/lenses/kafka/lens.ts';
-import { MINUTE_MS } from '../../src/lenses/kit/phrases.ts';
+import { kafka as lens } from '../../src/features/lenses/core/kafka/lens.ts';
+import { MINUTE_MS } from '../../src/features/lenses/core/kit/phrases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { listProblems } from '../support/products/problems.ts';
 import type { ServersHandle } from '../support/server-group.ts';

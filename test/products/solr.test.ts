@@ -2,8 +2,8 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { MINUTE_MS } from '../../src/lenses/kit/phrases.ts';
-import { solr as lens } from '../../src/lenses/solr/lens.ts';
+import { MINUTE_MS } from '../../src/features/lenses/core/kit/phrases.ts';
+import { solr as lens } from '../../src/features/lenses/core/solr/lens.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { listProblems } from '../support/products/problems.ts';
 import type { ServersHandle } from '../support/server-group.ts';

@@ -1,7 +1,7 @@
 /** Every screen of the window, and the way to it from the workbench of a local ensemble with the sample tree. */
 
 import type { Page } from 'playwright-core';
-import { en } from '../../src/view/i18n/en/index.ts';
+import { en } from '../../src/app/view/i18n/en/index.ts';
 import { connect, goTo, part, paste, row, waitForText } from '../e2e/support/workbench.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 

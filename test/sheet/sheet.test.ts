@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Api } from '../../src/view/api/api-client.ts';
+import type { Api } from '../../src/app/view/api/api-client.ts';
 import { startApp, type WebApp } from '../e2e/support/app.ts';
 import { closePages, openPage, type OpenPage } from '../e2e/support/browser.ts';
 import { isConnected } from '../e2e/support/workbench.ts';

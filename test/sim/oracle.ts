@@ -4,10 +4,10 @@
  */
 
 import { expect } from 'vitest';
-import { decodeTransaction } from '../../src/ensemble/txn/transaction-codec.ts';
-import type { Transaction } from '../../src/ensemble/txn/transaction.ts';
-import type { TreeReader } from '../../src/ensemble/tree/tree-reader.ts';
-import { formatId } from '../../src/model/zxid.ts';
+import { decodeTransaction } from '../../src/server/txn/transaction-codec.ts';
+import type { Transaction } from '../../src/server/txn/transaction.ts';
+import type { TreeReader } from '../../src/server/tree/tree-reader.ts';
+import { formatId } from '../../src/core/model/zxid.ts';
 import { SimpleTree } from '../unit/ensemble/tree/simple-tree.ts';
 import { walkTree } from '../unit/ensemble/tree/walk.ts';
 

@@ -3,7 +3,7 @@
 import { expect, test, vi } from 'vitest';
 import { ANY_VIOLATION, brokenPromises } from './first-broken.ts';
 
-vi.mock('../../src/base/checksum.ts', async (original) => ({ ...(await original<object>()), adler32: () => 1 }));
+vi.mock('../../src/core/base/checksum.ts', async (original) => ({ ...(await original<object>()), adler32: () => 1 }));
 
 test('skipping the checksum is found', async () => {
   expect((await brokenPromises(150, {}, ANY_VIOLATION)).size).toBeGreaterThan(0);

@@ -3,7 +3,7 @@
 import { expect, test, vi } from 'vitest';
 import { brokenPromises } from './first-broken.ts';
 
-vi.mock('../../src/ensemble/log/log-format.ts', async (original) => ({
+vi.mock('../../src/server/log/log-format.ts', async (original) => ({
   ...(await original<object>()),
   follows: () => true,
 }));

@@ -3,18 +3,18 @@
  * cuts connections and lets sessions expire. One random source moves everything: the same seed gives the same run.
  */
 
-import { below, seededRandom, type Random } from '../../src/base/random.ts';
-import { silentLogger } from '../../src/base/logger.ts';
-import type { ZooKeeper } from '../../src/client/api.ts';
-import { connectZooKeeper } from '../../src/client/connect-zookeeper.ts';
-import type { Connection, ConnectionEvents, ServerAddress, Transport } from '../../src/client/transport.ts';
-import type { ClientSocket, SocketHandler } from '../../src/ensemble/clients/listener.ts';
-import { parseZooCfg } from '../../src/ensemble/config/zoo-cfg.ts';
-import { StandaloneServer } from '../../src/ensemble/server.ts';
-import { ConnectionLostError, SessionExpiredError } from '../../src/model/errors.ts';
+import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
+import { silentLogger } from '../../src/core/base/logger.ts';
+import type { ZooKeeper } from '../../src/core/client/api.ts';
+import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
+import type { Connection, ConnectionEvents, ServerAddress, Transport } from '../../src/core/client/transport.ts';
+import type { ClientSocket, SocketHandler } from '../../src/server/clients/listener.ts';
+import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
+import { StandaloneServer } from '../../src/server/server.ts';
+import { ConnectionLostError, SessionExpiredError } from '../../src/core/model/errors.ts';
 import { nodeDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
-import type { Parts } from '../../src/recipes/client/steady.ts';
+import type { Parts } from '../../src/core/recipes/client/steady.ts';
 import { FakeClock, settle } from '../unit/client/fake-clock.ts';
 import type { Accept } from './sim-client.ts';
 import { SimDisk } from './sim-disk.ts';

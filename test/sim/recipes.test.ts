@@ -4,14 +4,14 @@
  */
 
 import { expect, test, vi } from 'vitest';
-import { below } from '../../src/base/random.ts';
-import { decodeUtf8, encodeUtf8 } from '../../src/base/text.ts';
-import { count } from '../../src/recipes/client/counter.ts';
-import { standForElection, takeLock } from '../../src/recipes/client/lock.ts';
-import type { Held } from '../../src/recipes/client/place.ts';
-import { openQueue, type QueueEntry } from '../../src/recipes/client/queue.ts';
-import { register } from '../../src/recipes/client/registration.ts';
-import { reading } from '../../src/recipes/client/steady.ts';
+import { below } from '../../src/core/base/random.ts';
+import { decodeUtf8, encodeUtf8 } from '../../src/core/base/text.ts';
+import { count } from '../../src/core/recipes/client/counter.ts';
+import { standForElection, takeLock } from '../../src/core/recipes/client/lock.ts';
+import type { Held } from '../../src/core/recipes/client/place.ts';
+import { openQueue, type QueueEntry } from '../../src/core/recipes/client/queue.ts';
+import { register } from '../../src/core/recipes/client/registration.ts';
+import { reading } from '../../src/core/recipes/client/steady.ts';
 import { bySuite } from '../support/soak.ts';
 import { RecipesWorld, type Actor } from './recipes-world.ts';
 

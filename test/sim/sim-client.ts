@@ -1,7 +1,7 @@
 /** A client of the simulated server: a session that outlives its connections, and a few requests in flight. */
 
-import { below, type Random } from '../../src/base/random.ts';
-import type { ClientSocket, SocketHandler } from '../../src/ensemble/clients/listener.ts';
+import { below, type Random } from '../../src/core/base/random.ts';
+import type { ClientSocket, SocketHandler } from '../../src/server/clients/listener.ts';
 import { ask } from '../interop/server-conversation.ts';
 import { connectRequestPayload, jute, parseReply } from '../support/raw-client.ts';
 import { BrokenPromise, type Oracle } from './oracle.ts';

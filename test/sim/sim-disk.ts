@@ -3,8 +3,8 @@
  * after another, in any order that real files allow, lets it fail, or crashes around it.
  */
 
-import { below, type Random } from '../../src/base/random.ts';
-import type { Storage, StorageFile } from '../../src/ensemble/log/storage.ts';
+import { below, type Random } from '../../src/core/base/random.ts';
+import type { Storage, StorageFile } from '../../src/server/log/storage.ts';
 import { SimFile } from './sim-file.ts';
 
 interface Operation {

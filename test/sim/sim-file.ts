@@ -3,7 +3,7 @@
  * sectors that were written and not synced, each of which a power cut may keep or lose.
  */
 
-import { below, type Random } from '../../src/base/random.ts';
+import { below, type Random } from '../../src/core/base/random.ts';
 
 export const SECTOR_BYTES = 512;
 

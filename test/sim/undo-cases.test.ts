@@ -1,8 +1,8 @@
 /** Cases of undo that the random test in undo.test.ts does not generate, on the same simulated server. */
 
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../src/base/text.ts';
-import { CreateMode } from '../../src/model/create-mode.ts';
+import { encodeUtf8 } from '../../src/core/base/text.ts';
+import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { text } from '../unit/services/harness.ts';
 import { ALICE, BOB, OPEN, toAcl } from './undo/choices.ts';
 import { UndoWorld } from './undo/world.ts';

@@ -4,18 +4,18 @@
  */
 
 import { queryObjects } from 'node:v8';
-import { silentLogger } from '../../src/base/logger.ts';
-import { seededRandom } from '../../src/base/random.ts';
-import type { Connection, ConnectionEvents } from '../../src/client/transport.ts';
-import type { CommandName, Params, Result } from '../../src/contract/contract.ts';
-import type { SocketHandler } from '../../src/ensemble/clients/listener.ts';
-import { parseZooCfg } from '../../src/ensemble/config/zoo-cfg.ts';
-import { StandaloneServer } from '../../src/ensemble/server.ts';
-import { createDispatcher } from '../../src/hosts/dispatcher.ts';
+import { silentLogger } from '../../src/core/base/logger.ts';
+import { seededRandom } from '../../src/core/base/random.ts';
+import type { Connection, ConnectionEvents } from '../../src/core/client/transport.ts';
+import type { CommandName, Params, Result } from '../../src/app/contract/contract.ts';
+import type { SocketHandler } from '../../src/server/clients/listener.ts';
+import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
+import { StandaloneServer } from '../../src/server/server.ts';
+import { createDispatcher } from '../../src/app/node/dispatcher.ts';
 import { nodeDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
-import type { LogFolder, Ports } from '../../src/services/ports.ts';
-import { createServices, type Services } from '../../src/services/services.ts';
+import type { LogFolder, Ports } from '../../src/app/service/ports.ts';
+import { createServices, type Services } from '../../src/app/service/services.ts';
 import { FakeClock, settle } from '../unit/client/fake-clock.ts';
 import { createHarness } from '../unit/services/harness.ts';
 import { memoryLogs, type MemoryLogs } from '../unit/services/memory-logs.ts';

@@ -6,8 +6,8 @@
 
 import { setMaxListeners } from 'node:events';
 import { expect, test } from 'vitest';
-import type { TransferJob } from '../../src/contract/transfer.ts';
-import { DAY, MINUTE, SECOND } from '../../src/monitoring/units.ts';
+import type { TransferJob } from '../../src/app/contract/jobs.ts';
+import { DAY, MINUTE, SECOND } from '../../src/features/health/core/units.ts';
 import { draftOf, text } from '../unit/services/harness.ts';
 import { WeekWorld, type AppWindow } from './week-world.ts';
 

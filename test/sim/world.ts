@@ -3,11 +3,11 @@
  * Between any two steps the process may be killed or the power may go. The same seed gives the same run.
  */
 
-import { below, seededRandom, type Random } from '../../src/base/random.ts';
-import type { Clock } from '../../src/base/clock.ts';
-import { silentLogger } from '../../src/base/logger.ts';
-import { parseZooCfg } from '../../src/ensemble/config/zoo-cfg.ts';
-import { StandaloneServer } from '../../src/ensemble/server.ts';
+import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
+import type { Clock } from '../../src/core/base/clock.ts';
+import { silentLogger } from '../../src/core/base/logger.ts';
+import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
+import { StandaloneServer } from '../../src/server/server.ts';
 import { nodeDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
 import { BrokenPromise, Oracle } from './oracle.ts';

@@ -3,8 +3,8 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { decodeUtf8 } from '../../src/base/text.ts';
-import type { Api } from '../../src/view/api/api-client.ts';
+import { decodeUtf8 } from '../../src/core/base/text.ts';
+import type { Api } from '../../src/app/view/api/api-client.ts';
 import type { WebApp } from '../e2e/support/app.ts';
 import { temporaryDirectory } from '../support/process-guard.ts';
 

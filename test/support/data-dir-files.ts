@@ -2,12 +2,12 @@
 
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { logEntry, logHeader } from '../../src/ensemble/log/log-format.ts';
-import { snapshotChunks } from '../../src/ensemble/log/snapshot-writer.ts';
-import { ZkDatabase } from '../../src/ensemble/tree/zk-database.ts';
-import { encodeTransaction } from '../../src/ensemble/txn/transaction-codec.ts';
-import type { Transaction, TxnBody } from '../../src/ensemble/txn/transaction.ts';
-import { OPEN_ACL } from '../../src/model/acl.ts';
+import { logEntry, logHeader } from '../../src/server/log/log-format.ts';
+import { snapshotChunks } from '../../src/server/log/snapshot-writer.ts';
+import { ZkDatabase } from '../../src/server/tree/zk-database.ts';
+import { encodeTransaction } from '../../src/server/txn/transaction-codec.ts';
+import type { Transaction, TxnBody } from '../../src/server/txn/transaction.ts';
+import { OPEN_ACL } from '../../src/core/model/acl.ts';
 
 /** A zxid of epoch 1. */
 export const zxidAt = (counter: number): bigint => 0x1_0000_0000n + BigInt(counter);

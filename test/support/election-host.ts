@@ -5,13 +5,13 @@
 
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { NodeElectionNetwork } from '../../src/platform/server/node-election-network.ts';
-import type { Logger } from '../../src/base/logger.ts';
-import { ElectionPeer, type ElectionInput } from '../../src/ensemble/replication/election/election-peer.ts';
-import type { Outcome } from '../../src/ensemble/replication/election/election-effects.ts';
-import type { Standing } from '../../src/ensemble/replication/election/fast-leader-election.ts';
-import type { Membership } from '../../src/ensemble/replication/quorum/membership.ts';
-import { ElectionFrameDecoder } from '../../src/wire/quorum/election-frame.ts';
-import { decodeNotification, type Notification } from '../../src/wire/quorum/notification.ts';
+import type { Logger } from '../../src/core/base/logger.ts';
+import { ElectionPeer, type ElectionInput } from '../../src/server/replication/election/election-peer.ts';
+import type { Outcome } from '../../src/server/replication/election/election-effects.ts';
+import type { Standing } from '../../src/server/replication/election/fast-leader-election.ts';
+import type { Membership } from '../../src/server/replication/quorum/membership.ts';
+import { ElectionFrameDecoder } from '../../src/core/wire/quorum/election-frame.ts';
+import { decodeNotification, type Notification } from '../../src/core/wire/quorum/notification.ts';
 
 export interface ElectionHostOptions {
   readonly sid: bigint;

@@ -1,6 +1,6 @@
 /** A sample cluster status for unit tests: a leader, a follower and a server that is down. */
 
-import type { ClusterStatus, ServerStatus } from '../../src/contract/cluster.ts';
+import type { ClusterStatus, ServerStatus } from '../../src/app/contract/cluster.ts';
 
 function server(name: string, fields: Partial<ServerStatus>): ServerStatus {
   return {

@@ -1,6 +1,6 @@
 /** Sample client sessions for unit tests: a broker, a disconnected worker and an unidentified client. */
 
-import type { ClientSession } from '../../src/contract/sessions.ts';
+import type { ClientSession } from '../../src/features/sessions/contract.ts';
 
 const nowMs = (): number => Date.now();
 

@@ -1,6 +1,6 @@
 /** Sample transfer jobs and their items, for unit tests. */
 
-import type { AnyTransferWork, TransferAction, TransferItem, TransferJob } from '../../src/contract/transfer.ts';
+import type { AnyTransferWork, TransferAction, TransferItem, TransferJob } from '../../src/app/contract/jobs.ts';
 
 const taking = { ephemerals: false, acl: true };
 

@@ -1,10 +1,10 @@
 /** An in-memory tree of znodes for unit tests of the view. */
 
-import type { RowStat } from '../../src/contract/nodes.ts';
+import type { RowStat } from '../../src/app/contract/nodes.ts';
 import type { InferOutput } from 'valibot';
-import type { Acl } from '../../src/model/acl.ts';
-import type { Stat } from '../../src/model/stat.ts';
-import { nodeName, parentPath, pathLineage } from '../../src/model/zpath.ts';
+import type { Acl } from '../../src/core/model/acl.ts';
+import type { Stat } from '../../src/core/model/stat.ts';
+import { nodeName, parentPath, pathLineage } from '../../src/core/model/zpath.ts';
 
 export interface FakeNode {
   data: Uint8Array<ArrayBuffer> | null;

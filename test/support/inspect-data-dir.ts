@@ -2,9 +2,9 @@
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Inspection } from '../../src/contract/data-dir.ts';
-import { appDataDisk } from '../../src/hosts/app-data-disk.ts';
-import { DataDir } from '../../src/offline/data-dir.ts';
+import type { Inspection } from '../../src/features/data-dir/contract.ts';
+import { appDataDisk } from '../../src/features/data-dir/node/app-data-disk.ts';
+import { DataDir } from '../../src/features/data-dir/core/data-dir.ts';
 
 export const watch = { signal: new AbortController().signal };
 

@@ -5,10 +5,10 @@
 
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
-import { encodeFrame, FrameDecoder, part } from '../../src/wire/framing.ts';
-import { decode } from '../../src/wire/jute/encode.ts';
-import { operationName } from '../../src/wire/operations.ts';
-import { ConnectRequest, ConnectResponse, PASSWORD_BYTES } from '../../src/wire/records/connect.ts';
+import { encodeFrame, FrameDecoder, part } from '../../src/core/wire/framing.ts';
+import { decode } from '../../src/core/wire/jute/encode.ts';
+import { operationName } from '../../src/core/wire/operations.ts';
+import { ConnectRequest, ConnectResponse, PASSWORD_BYTES } from '../../src/core/wire/records/connect.ts';
 import { answerFourLetterCommand, DEFAULT_COMMANDS, type MemberState } from './keeper/four-letter.ts';
 import { KEEPER_RELEASES, type KeeperRelease, type KeeperReleaseName } from './keeper/releases.ts';
 import { KeeperSession } from './keeper/session.ts';

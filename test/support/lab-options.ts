@@ -1,11 +1,11 @@
 /** What `lab.create` takes, and the local servers of this machine as tests run them. */
 
 import { join } from 'node:path';
-import type { LabOptions } from '../../src/contract/local-ensemble.ts';
-import { appFiles } from '../../src/hosts/app-files.ts';
-import { guardOf } from '../../src/hosts/local-ensemble/guard-command.ts';
-import { localServers } from '../../src/hosts/local-ensemble/local-servers.ts';
-import type { LocalServers } from '../../src/services/ports.ts';
+import type { LabOptions } from '../../src/features/local-ensemble/contract.ts';
+import { appFiles } from '../../src/app/node/app-files.ts';
+import { guardOf } from '../../src/features/local-ensemble/node/guard-command.ts';
+import { localServers } from '../../src/features/local-ensemble/node/local-servers.ts';
+import type { LocalServers } from '../../src/app/service/ports.ts';
 import { embeddedEntry } from './embedded.ts';
 
 /** One embedded server alone, on any port, without a sample tree, that ends with the app. */

@@ -1,6 +1,6 @@
 /** Spoils captured frames, by a seed: what a broken client, or somebody who tries, may send. */
 
-import { below, type Random } from '../../src/base/random.ts';
+import { below, type Random } from '../../src/core/base/random.ts';
 
 const INTERESTING = [0, 1, -1, 0x7f, 0x80, 0xff, 0x7fff_ffff, -0x8000_0000, 0xfffff, 0x100000, 1000, 65536];
 

@@ -1,16 +1,16 @@
 /** For tests of ways and servers: the layers of a connection, each tried by itself: the socket, and the handshake of a session. */
 
-import type { Clock } from '../../src/base/clock.ts';
-import { ConnectionLostError, WireError } from '../../src/model/errors.ts';
-import { encodeFrame, FrameDecoder, part } from '../../src/wire/framing.ts';
-import { closeSession } from '../../src/wire/operations/session.ts';
-import { ConnectRequest, PASSWORD_BYTES } from '../../src/wire/records/connect.ts';
-import { RequestHeader } from '../../src/wire/records/headers.ts';
-import { formatServer } from '../../src/client/connect-string.ts';
-import { readHandshake } from '../../src/client/handshake.ts';
-import { FIRST_FRAME_BYTES_MAX, notZooKeeper } from '../../src/client/link.ts';
-import { ask, type OneShotOptions } from '../../src/client/one-shot.ts';
-import type { ServerAddress, Transport } from '../../src/client/transport.ts';
+import type { Clock } from '../../src/core/base/clock.ts';
+import { ConnectionLostError, WireError } from '../../src/core/model/errors.ts';
+import { encodeFrame, FrameDecoder, part } from '../../src/core/wire/framing.ts';
+import { closeSession } from '../../src/core/wire/operations/session.ts';
+import { ConnectRequest, PASSWORD_BYTES } from '../../src/core/wire/records/connect.ts';
+import { RequestHeader } from '../../src/core/wire/records/headers.ts';
+import { formatServer } from '../../src/core/client/connect-string.ts';
+import { readHandshake } from '../../src/core/client/handshake.ts';
+import { FIRST_FRAME_BYTES_MAX, notZooKeeper } from '../../src/core/client/link.ts';
+import { ask, type OneShotOptions } from '../../src/core/client/one-shot.ts';
+import type { ServerAddress, Transport } from '../../src/core/client/transport.ts';
 
 /**
  * Opens a socket and closes it.

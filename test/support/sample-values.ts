@@ -1,6 +1,6 @@
 /** Content for the tests and measurements of packed values. */
 
-import { below, seededRandom, type Random } from '../../src/base/random.ts';
+import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
 
 /** JSON on one line, of the kind that a search cluster keeps: about 110 bytes a replica. */
 export function stateJson(replicas: number): string {

@@ -4,9 +4,9 @@
  */
 
 import { deflateSync, gzipSync } from 'node:zlib';
-import { below, seededRandom, type Random } from '../../src/base/random.ts';
-import type { LayerName } from '../../src/values/layers.ts';
-import { encodeValue, openValue } from '../../src/values/open-value.ts';
+import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
+import type { LayerName } from '../../src/core/values/layers.ts';
+import { encodeValue, openValue } from '../../src/core/values/open-value.ts';
 
 export interface TextValue {
   readonly title: string;

@@ -1,6 +1,6 @@
 /** A program that holds a tunnel open until it is killed. Arguments: the ssh configuration, the SSH host, the port behind it. */
 
-import { sshTunnels } from '../../src/platform/way/ssh/ssh-route.ts';
+import { sshTunnels } from '../../src/platform/routes/ssh/ssh-route.ts';
 
 const [, , configFile = '', destination = '', port = ''] = process.argv;
 const openTunnel = sshTunnels({

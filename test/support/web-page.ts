@@ -1,8 +1,8 @@
 /** Goes in at the web host as a browser and its page would. */
 
 import { WebSocket } from 'ws';
-import { ENTRY_HASH, KEY_PATH, SOCKET_PATH, bearer } from '../../src/contract/wire-api.ts';
-import type { WebSocketLinkOptions } from '../../src/view/api/websocket-link.ts';
+import { ENTRY_HASH, KEY_PATH, SOCKET_PATH, bearer } from '../../src/app/contract/wire-api.ts';
+import type { WebSocketLinkOptions } from '../../src/app/view/api/websocket-link.ts';
 
 /** What a browser has after it opened the printed address. */
 export interface Entered {

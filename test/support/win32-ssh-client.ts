@@ -6,9 +6,9 @@
 import childProcess from 'node:child_process';
 import { once } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
-import { direct } from '../../src/contract/access.ts';
-import { sshHost, sshTunnels } from '../../src/platform/way/ssh/ssh-route.ts';
-import type { WayQuestion } from '../../src/services/ports.ts';
+import { direct } from '../../src/app/contract/access.ts';
+import { sshHost, sshTunnels } from '../../src/platform/routes/ssh/ssh-route.ts';
+import type { WayQuestion } from '../../src/app/service/ports.ts';
 
 const [mock = '', askpassNode = ''] = process.argv.slice(2);
 

@@ -12,165 +12,141 @@ const findProblems = (files: Files): string[] => checkLayers(workspaceWith(files
 const runScript = (files: Files) => judge('check-layers.mjs', workspaceWith(files));
 
 const empty = 'export {};\n';
+const component = (code: string): string => `<script setup lang="ts">\n${code}\n</script>`;
 
-describe('check-layers', () => {
-  test('accepts imports that are on the list', () => {
-    const verdict = runScript({
-      'src/base/bytes.ts': 'export const size = 1;\n',
-      'src/model/zxid.ts': "import { size } from '../base/bytes.ts';\nexport const zxid = size;\n",
-      'src/ensemble/tree/changes.ts': 'export interface Change { readonly path: string }\n',
-      'src/ensemble/watches/table.ts':
-        "import type { Change } from '../tree/changes.ts';\nexport type Seen = Change;\n",
-      'src/ensemble/config/properties.ts': empty,
-      'src/services/a.ts': "export * from '../ensemble/config/properties.ts';\n",
-      'src/platform/disk.ts': "import { open } from 'node:fs/promises';\nexport const disk = open;\n",
-      'src/view/components/Tree.vue':
-        '<script setup lang="ts">\nimport { ref } from \'vue\';\nconst open = ref(false);\n</script>\n<template><p>{{ open }}</p></template>\n',
-      'src/view/app.ts': "export const pages = () => import('./pages/Home.vue');\n",
-      'src/view/pages/Home.vue': '<template><p /></template>\n',
+describe('the layer rules', () => {
+  test('accept imports that are on the list', () => {
+    const result = runScript({
+      'src/core/base/bytes.ts': 'export const size = 1;\n',
+      'src/core/model/zxid.ts': "import { size } from '../base/bytes.ts';\nexport const zxid = size;\n",
+      'src/server/config/properties.ts': empty,
+      'src/app/service/a.ts': "export * from '../../server/config/properties.ts';\n",
+      'src/platform/disk.ts': "import 'node:fs';\nimport type { A } from '../app/service/a.ts';\n",
+      'src/app/view/components/Tree.vue': component("import { ref } from 'vue';"),
+      'src/hosts/renderer/main.ts': "export const tree = () => import('../../app/view/components/Tree.vue');\n",
     });
-    expect(verdict).toEqual({ exitCode: 0, output: 'layers: 10 files, 4 imports, no cycle\n' });
+    expect(result).toEqual({ exitCode: 0, output: 'layers: 7 files, 4 imports, no cycle\n' });
   });
 
   test.each([
-    ['a layer above', 'src/model/a.ts', "import { x } from '../wire/x.ts';", 'model may not import wire'],
-    ['even its types', 'src/model/a.ts', "import type { X } from '../wire/x.ts';", 'model may not import wire'],
+    ['a later folder of the core', 'core/model/a.ts', "import { x } from '../wire/x.ts';", 'later in FOLDER_ORDER'],
+    ['its types', 'core/model/a.ts', "import type { X } from '../wire/x.ts';", 'later in FOLDER_ORDER'],
+    ['an import type', 'core/model/a.ts', "export type X = import('../wire/x.ts').X;", 'later in FOLDER_ORDER'],
+    ['a re-export', 'core/model/a.ts', "export * from '../wire/x.ts';", 'later in FOLDER_ORDER'],
+    ['a later folder of the server', 'server/replication/a.ts', "import '../tree/x.ts';", 'later in FOLDER_ORDER'],
     [
-      'a type written in place',
-      'src/model/a.ts',
-      "export type X = import('../wire/x.ts').X;",
-      'model may not import wire',
+      'the server from the client',
+      'core/client/a.ts',
+      "import '../../server/tree/x.ts';",
+      'core may not import server',
     ],
-    ['a re-export', 'src/model/a.ts', "export * from '../wire/x.ts';", 'model may not import wire'],
+    ['a value where only types are allowed', 'platform/a.ts', "import { X } from '../server/tree/x.ts';", 'only types'],
     [
-      'the other side of the wire',
-      'src/client/a.ts',
-      "import type { X } from '../ensemble/tree/x.ts';",
-      'client may not import ensemble/tree',
+      'inline types, which load the module',
+      'platform/a.ts',
+      "import { type X } from '../server/tree/x.ts';",
+      'only types',
     ],
-    [
-      'another stage',
-      'src/ensemble/replication/a.ts',
-      "import '../tree/x.ts';",
-      'ensemble/replication may not import ensemble/tree',
-    ],
-    ['the whole server', 'src/ensemble/a.ts', "import './server.ts';", 'ensemble may not import ensemble/server'],
-    [
-      'more than a door',
-      'src/services/a.ts',
-      "import '../ensemble/config/other.ts';",
-      'services may import of ensemble/config only src/ensemble/config/properties.ts',
-    ],
-    [
-      'a value where types are allowed',
-      'src/platform/a.ts',
-      "import { X } from '../client/x.ts';",
-      'platform may import only types of client',
-    ],
-    [
-      'inline types, which still load the module',
-      'src/platform/a.ts',
-      "import { type X } from '../client/x.ts';",
-      'platform may import only types of client',
-    ],
-    [
-      'the api from a component',
-      'src/view/components/A.vue',
-      '<script setup lang="ts">\nimport \'../api/x.ts\';\n</script>',
-      'src/view/components/A.vue:2: view/components may not import view/api',
-    ],
-    ['a Node module', 'src/wire/a.ts', "import 'node:fs';", 'wire may not import node:fs'],
-    ['a Node module without its prefix', 'src/platform/a.ts', "import 'fs';", "'fs' is Node's: write node:fs"],
-    ['a package', 'src/services/a.ts', "import { x } from 'ws';", 'services may not import the package ws'],
-    [
-      'electron outside its host',
-      'src/hosts/cli/a.ts',
-      "import { app } from 'electron';",
-      'hosts/cli may not import the package electron',
-    ],
-    [
-      'a lazy import in a pure layer',
-      'src/services/a.ts',
-      "export const x = import('../base/x.ts');",
-      "services may not use import('../base/x.ts')",
-    ],
-    [
-      'a lazy import off the list',
-      'src/view/stores/a.ts',
-      "export const x = () => import('../pages/x.ts');",
-      'view/stores may not import view/pages',
-    ],
-    [
-      'a lazy import of something computed',
-      'src/hosts/a.ts',
-      'export const x = (name: string) => import(name);',
-      'import of something that is no literal',
-    ],
-    ['require', 'src/hosts/a.ts', "const x = require('ws');", 'require(): use an import'],
-    [
-      'a worker by URL',
-      'src/services/a.ts',
-      "export const x = new URL('../platform/x.ts', import.meta.url);",
-      'services may not import platform',
-    ],
-    ['a reference comment', 'src/base/a.ts', '/// <reference types="node" />\nexport {};', '/// <reference> to node'],
-    ['a glob', 'src/view/a.ts', "export const x = import.meta.glob('./pages/*.vue');", 'import.meta.glob'],
-    ['a missing extension', 'src/base/a.ts', "import './x';", "'./x' is no file"],
-    ['something outside src', 'src/base/a.ts', "import '../../test/x.ts';", 'base may not import test/x.ts'],
-  ])('refuses %s', (_what, file, text, complaint) => {
-    const targets = ['base', 'wire', 'client', 'platform', 'ensemble/tree', 'view/api', 'view/pages'];
+    ['the API from a component', 'app/view/A.vue', component("import './api/x.ts';"), 'A.vue:2: a component may not'],
+    ['a service from the UI', 'app/view/a.ts', "import '../service/x.ts';", 'view may not import service'],
+    ['the wire protocol from the UI', 'app/view/a.ts', "import '../../core/wire/x.ts';", 'view may not import'],
+    ['a Node module in a pure layer', 'core/wire/a.ts', "import 'node:fs';", 'core may not import node:fs'],
+    ['a Node module without its prefix', 'platform/a.ts', "import 'fs';", 'write node:fs'],
+    ['an unlisted package', 'app/service/a.ts', "import { x } from 'ws';", 'service may not import the package ws'],
+    ['electron outside its host', 'hosts/cli/a.ts', "import 'electron';", 'hosts may not import the package electron'],
+    ['a lazy import in a pure layer', 'app/service/a.ts', "void import('./x.ts');", "may not use import('./x.ts')"],
+    ['a lazy import of another layer', 'app/view/a.ts', "void import('../service/x.ts');", 'may not import service'],
+    ['a computed import', 'hosts/a.ts', 'export const x = (name: string) => import(name);', 'literal'],
+    ['require', 'hosts/a.ts', "const x = require('ws');", 'require(): use an import'],
+    ['a worker URL', 'app/service/a.ts', "new URL('../../platform/x.ts', import.meta.url);", 'may not import platform'],
+    ['a reference comment', 'core/base/a.ts', '/// <reference types="node" />\nexport {};', '/// <reference> to node'],
+    ['a glob', 'app/view/a.ts', "export const x = import.meta.glob('./pages/*.vue');", 'import.meta.glob'],
+    ['a missing extension', 'core/wire/a.ts', "import './x';", "'./x' is not a file"],
+    ['a file outside src', 'core/base/a.ts', "import '../../../test/x.ts';", 'core may not import test/x.ts'],
+  ])('reject %s', (_what, file, text, problem) => {
+    const targets = ['core/wire', 'platform', 'server/tree', 'app/view/api', 'app/service'];
     const problems = findProblems({
       ...Object.fromEntries(targets.map((target) => [`src/${target}/x.ts`, empty])),
-      'src/ensemble/server.ts': empty,
-      'src/ensemble/config/other.ts': empty,
       'test/x.ts': empty,
-      [file]: `${text}\n`,
+      [`src/${file}`]: `${text}\n`,
     });
-    expect(problems).toEqual([expect.stringContaining(complaint)]);
+    expect(problems).toEqual([expect.stringContaining(problem)]);
   });
 
-  test('reports the path of a cycle, through types and .vue files too', () => {
-    const verdict = runScript({
-      'src/view/pages/Home.vue': '<script setup lang="ts">\nimport { a } from \'./a.ts\';\na();\n</script>\n',
-      'src/view/pages/a.ts': "import type { B } from './b.ts';\nexport const a = (): B => 1;\n",
-      'src/view/pages/b.ts': "import Home from './Home.vue';\nexport type B = number;\nexport const b = Home;\n",
-      'src/view/pages/on-the-way.ts': "import './a.ts';\n",
+  test('report the path of a cycle that passes through types and .vue files', () => {
+    const result = runScript({
+      'src/app/view/Home.vue': component("import { a } from './a.ts';"),
+      'src/app/view/a.ts': "import type { B } from './b.ts';\nexport const a = (): B => 1;\n",
+      'src/app/view/b.ts': "import Home from './Home.vue';\nexport type B = number;\nexport const b = Home;\n",
+      'src/app/view/outside.ts': "import './a.ts';\n",
     });
-    expect(verdict.output).toBe(
-      'import cycle: src/view/pages/Home.vue -> src/view/pages/a.ts -> src/view/pages/b.ts -> src/view/pages/Home.vue\n' +
+    expect(result.output).toBe(
+      'import cycle: src/app/view/Home.vue -> src/app/view/a.ts -> src/app/view/b.ts -> src/app/view/Home.vue\n' +
         'layers: 1 problem\n',
     );
-    expect(verdict.exitCode).toBe(1);
+    expect(result.exitCode).toBe(1);
   });
 
-  test('reports a file that imports itself, and every separate cycle once', () => {
+  test('report a file that imports itself, and each separate cycle once', () => {
     const problems = findProblems({
-      'src/base/self.ts': "import './self.ts';\n",
-      'src/base/one.ts': "import './two.ts';\n",
-      'src/base/two.ts': "import './one.ts';\n",
+      'src/hosts/self.ts': "import './self.ts';\n",
+      'src/hosts/one.ts': "import './two.ts';\n",
+      'src/hosts/two.ts': "import './one.ts';\n",
     });
-    expect(problems.join('\n')).toContain('import cycle: src/base/self.ts -> src/base/self.ts');
-    expect(problems.join('\n')).toContain('import cycle: src/base/one.ts -> src/base/two.ts -> src/base/one.ts');
-    expect(problems).toHaveLength(2);
+    expect(problems.sort()).toEqual([
+      'import cycle: src/hosts/one.ts -> src/hosts/two.ts -> src/hosts/one.ts',
+      'import cycle: src/hosts/self.ts -> src/hosts/self.ts',
+    ]);
   });
 
-  test.each(['src/helpers/a.ts', 'src/view/helpers/a.ts', 'src/ensemble/helpers/a.ts', 'src/a.ts'])(
-    'refuses %s, which no row covers',
+  test.each(['src/helpers/a.ts', 'src/app/helpers/a.ts', 'src/server/helpers/a.ts', 'src/core/a.ts', 'src/a.ts'])(
+    'reject %s, which is in no layer',
     (file) => {
-      const problems = findProblems({ [file]: empty });
-      expect(problems.join('\n')).toContain(`${file}: no row of scripts/layers.mjs covers this file`);
+      expect(findProblems({ [file]: empty })).toEqual([`${file}: scripts/layers.mjs has no layer for it`]);
     },
   );
 
-  test('refuses references of a TypeScript project that differ from the table', () => {
-    const problems = findProblems({
-      'src/model/a.ts': empty,
-      'src/model/tsconfig.json': '{ "references": [{ "path": "../base" }, { "path": "../wire" }] }',
-    });
-    expect(problems.join('\n')).toContain('src/model/tsconfig.json: references base, wire, the table says base');
+  test('reject a folder without sources, so that a wrong path cannot pass', () => {
+    expect(findProblems({ 'readme.txt': '' })).toHaveLength(1);
+  });
+});
+
+describe('the feature rules', () => {
+  const manifest = (dependsOn: string[], exports: string[]): string => JSON.stringify({ dependsOn, exports });
+  const valid: Files = {
+    'src/features/data-dir/feature.json': manifest([], ['core/public.ts']),
+    'src/features/data-dir/core/public.ts': empty,
+    'src/features/data-dir/core/private.ts': empty,
+    'src/features/search/feature.json': manifest(['data-dir'], []),
+    'src/features/search/core/a.ts': "import '../../data-dir/core/public.ts';\nexport const call = 'dataDir.open';\n",
+    'src/features/search/node/register.ts': empty,
+    'src/hosts/features.ts': "import '../features/search/node/register.ts';\n",
+  };
+
+  test('accept a declared dependency on an exported file, and a host that imports a registration', () => {
+    expect(findProblems(valid)).toEqual([]);
   });
 
-  test('refuses a folder without sources, so that a wrong path cannot pass', () => {
-    expect(findProblems({ 'readme.txt': '' })).toHaveLength(1);
+  test.each([
+    [
+      'a feature in the shell',
+      'app/service/a.ts',
+      "import '../../features/data-dir/core/public.ts';",
+      'only hosts and',
+    ],
+    ["a feature's call in the shell", 'app/view/a.ts', "call('dataDir.open');", "data-dir ('dataDir.open')"],
+    ['a private file', 'features/search/core/b.ts', "import '../../data-dir/core/private.ts';", 'not in "exports"'],
+    ['a private file in a host', 'hosts/a.ts', "import '../features/search/core/a.ts';", 'not in "exports"'],
+    [
+      'an undeclared dependency',
+      'features/data-dir/core/b.ts',
+      "import '../../search/core/a.ts';",
+      'not in "dependsOn"',
+    ],
+    ['a cycle', 'features/data-dir/feature.json', manifest(['search'], ['core/public.ts']), 'feature cycle'],
+    ['an unused export', 'features/search/feature.json', manifest(['data-dir'], ['core/a.ts']), 'nothing outside'],
+    ['a feature without a manifest', 'features/new/contract.ts', empty, 'feature.json: this file is missing'],
+  ])('reject %s', (_what, file, text, problem) => {
+    expect(findProblems({ ...valid, [`src/${file}`]: text })).toEqual([expect.stringContaining(problem)]);
   });
 });

@@ -16,51 +16,71 @@ const functionOf = (lines: number): string => `export function long(): void {\n$
 describe('check-tidy', () => {
   test('accepts what keeps the rules, at their limits', () => {
     const verdict = runScript({
-      'src/base/long-file.ts': `${functionOf(70)}${'export {};\n'.repeat(330)}`,
-      'src/model/stat.ts':
+      'src/core/base/long-file.ts': `${functionOf(70)}${'export {};\n'.repeat(330)}`,
+      'src/core/model/stat.ts':
         'export interface Stat { readonly Date: string }\nexport const at = (stat: Stat) => stat.Date;\n',
-      'src/view/pages/NodePage.vue': '<script lang="ts">\nexport default {};\n</script>\n',
+      'src/app/view/pages/NodePage.vue': '<script lang="ts">\nexport default {};\n</script>\n',
       'src/hosts/main.ts': 'export const now = Date.now();\n',
     });
     expect(verdict).toEqual({ exitCode: 0, output: 'tidy: 4 files\n' });
   });
 
   test.each([
-    ['a file of 401 lines', 'src/base/a.ts', 'export {};\n'.repeat(401), 'src/base/a.ts:1: 401 lines, at most 400'],
+    [
+      'a file of 401 lines',
+      'src/core/base/a.ts',
+      'export {};\n'.repeat(401),
+      'src/core/base/a.ts:1: 401 lines, at most 400',
+    ],
     [
       'a function of 71 lines',
-      'src/base/a.ts',
+      'src/core/base/a.ts',
       `\n${functionOf(71)}`,
-      'src/base/a.ts:2: function long has 71 lines, at most 70',
+      'src/core/base/a.ts:2: function long has 71 lines, at most 70',
     ],
     [
       'a long function in a component',
-      'src/view/pages/A.vue',
+      'src/app/view/pages/A.vue',
       `<script setup lang="ts">\n${functionOf(71)}</script>\n`,
-      'src/view/pages/A.vue:2: function long has 71 lines',
+      'src/app/view/pages/A.vue:2: function long has 71 lines',
     ],
-    ['work left', 'src/base/a.ts', `export {};\n// ${'TO' + 'DO'}: later\n`, 'src/base/a.ts:2: TO' + 'DO left'],
-    ['a default export', 'src/base/a.ts', 'export default 1;\n', 'default export'],
-    ['a default function', 'src/base/a.ts', 'export default function a(): void {}\n', 'default export'],
+    [
+      'work left',
+      'src/core/base/a.ts',
+      `export {};\n// ${'TO' + 'DO'}: later\n`,
+      'src/core/base/a.ts:2: TO' + 'DO left',
+    ],
+    ['a default export', 'src/core/base/a.ts', 'export default 1;\n', 'default export'],
+    ['a default function', 'src/core/base/a.ts', 'export default function a(): void {}\n', 'default export'],
     [
       'a default by renaming',
-      'src/base/a.ts',
+      'src/core/base/a.ts',
       'const a = 1;\nexport { a as default };\n',
-      'src/base/a.ts:2: default export',
+      'src/core/base/a.ts:2: default export',
     ],
-    ['an enum', 'src/base/a.ts', 'export enum A { B }\n', 'enum: use'],
-    ['camelCase names', 'src/base/someThing.ts', 'export {};\n', 'file names are kebab-case.ts'],
+    ['an enum', 'src/core/base/a.ts', 'export enum A { B }\n', 'enum: use'],
+    ['camelCase names', 'src/core/base/someThing.ts', 'export {};\n', 'file names are kebab-case.ts'],
     [
       'kebab-case components',
-      'src/view/pages/node-page.vue',
+      'src/app/view/pages/node-page.vue',
       '<template><p /></template>\n',
       'Vue components PascalCase.vue',
     ],
-    ['Date.now in a pure layer', 'src/client/a.ts', 'export const now = () => Date.now();\n', 'Date: take a Clock'],
-    ['new Date in a pure layer', 'src/services/a.ts', 'export const now = () => new Date();\n', 'Date: take a Clock'],
+    [
+      'Date.now in a pure layer',
+      'src/core/client/a.ts',
+      'export const now = () => Date.now();\n',
+      'Date: take a Clock',
+    ],
+    [
+      'new Date in a pure layer',
+      'src/app/service/a.ts',
+      'export const now = () => new Date();\n',
+      'Date: take a Clock',
+    ],
     [
       'chance in a pure layer',
-      'src/ensemble/tree/a.ts',
+      'src/server/tree/a.ts',
       'export const any = () => Math.random();\n',
       'Math.random: take a Random',
     ],
@@ -69,10 +89,10 @@ describe('check-tidy', () => {
   });
 
   test('the script prints each problem and exits with 1', () => {
-    const verdict = runScript({ 'src/base/a.ts': functionOf(71) });
+    const verdict = runScript({ 'src/core/base/a.ts': functionOf(71) });
     expect(verdict).toEqual({
       exitCode: 1,
-      output: 'src/base/a.ts:1: function long has 71 lines, at most 70\ntidy: 1 problem\n',
+      output: 'src/core/base/a.ts:1: function long has 71 lines, at most 70\ntidy: 1 problem\n',
     });
   });
 });

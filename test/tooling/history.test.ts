@@ -1,7 +1,7 @@
 /** The judges of histories: they pass sound ones and catch planted faults. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../src/base/random.ts';
+import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
 import { explainHistory, type Action, type Operation, type Register } from '../support/history/linearise.ts';
 import { complainOfOrder, type Answered } from '../support/history/orders.ts';
 import { complainOfPresence, type Listing } from '../support/history/presence.ts';

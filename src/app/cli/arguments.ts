@@ -2,14 +2,14 @@
 
 import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
-import { errorMessage } from '../../../base/thrown.ts';
-import { readVisible } from '../../../model/visible-text.ts';
-import { connectProblem, readConnectString } from '../../../model/connect-string.ts';
-import { pathProblem } from '../../../model/zpath.ts';
-import { POLICIES, type Policy } from '../../../transfer/api.ts';
-import { linesOf } from '../../password-file.ts';
-import { namesFiles } from '../data-dir/words.ts';
-import { SAVED, type AuthText, type FileText, type LiveText, type SideText } from './typed-command.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
+import { readVisible } from '../../core/model/visible-text.ts';
+import { connectProblem, readConnectString } from '../../core/model/connect-string.ts';
+import { pathProblem } from '../../core/model/zpath.ts';
+import { POLICIES, type Policy } from '../../core/transfer/api.ts';
+import { linesOf } from '../node/password-file.ts';
+import { namesFiles } from '../../features/data-dir/cli/words.ts';
+import { SAVED, type AuthText, type FileText, type LiveText, type SideText } from '../../features/transfer/cli/typed-command.ts';
 
 const REQUEST_BYTES_MAX = 0x7fff_ffff;
 

@@ -1,8 +1,8 @@
 /** The session of the command as an end of a transfer; whoever opened it closes it. */
 
-import type { CancelSignal } from '../../../base/signal.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { Endpoint } from '../../../transfer/endpoint.ts';
+import type { CancelSignal } from '../../core/base/signal.ts';
+import { nodeClock } from '../../platform/runtime/node-clock.ts';
+import { Endpoint } from '../../core/transfer/endpoint.ts';
 import type { OneEnsemble } from './one-ensemble.ts';
 
 export function endpointOf({ connect, client, requestBytesMax }: OneEnsemble, signal: CancelSignal): Endpoint {

@@ -1,28 +1,28 @@
 /** One ensemble of a command: sessions of its own, with the credentials that were given for it. */
 
-import { connectZooKeeper } from '../../../client/connect-zookeeper.ts';
-import { formatServer, parseConnectString } from '../../../client/connect-string.ts';
-import { isThere } from '../../../client/presence.ts';
-import type { AuthInfo } from '../../../client/api.ts';
-import { encodeUtf8 } from '../../../base/text.ts';
-import type { Logger } from '../../../base/logger.ts';
-import { isTunnelled, networkOf } from '../../../contract/access.ts';
-import type { Id } from '../../../model/acl.ts';
-import { UsageError } from '../../../model/errors.ts';
-import { nodeKerberos } from '../../../platform/kerberos/node-kerberos.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { nodeHash } from '../../../platform/runtime/node-hash.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { nodeDigests } from '../../../platform/runtime/node-digests.ts';
-import { digestId } from '../../../services/acl/digest.ts';
-import { saslLoginOf } from '../../../services/connections/way.ts';
-import type { Way, WaySettings } from '../../../services/ports.ts';
-import type { EndpointSource } from '../../../transfer/endpoint.ts';
-import { appFiles } from '../../app-files.ts';
-import { computeAttemptTimeoutMs } from '../access/attempt-timeout.ts';
-import { listening } from '../access/help.ts';
-import { withTimeout } from '../../../tasks/cancel.ts';
-import type { AuthText } from './typed-command.ts';
+import { connectZooKeeper } from '../../core/client/connect-zookeeper.ts';
+import { formatServer, parseConnectString } from '../../core/client/connect-string.ts';
+import { isThere } from '../../core/client/presence.ts';
+import type { AuthInfo } from '../../core/client/api.ts';
+import { encodeUtf8 } from '../../core/base/text.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { isTunnelled, networkOf } from '../contract/access.ts';
+import type { Id } from '../../core/model/acl.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import { nodeKerberos } from '../../platform/kerberos/node-kerberos.ts';
+import { nodeClock } from '../../platform/runtime/node-clock.ts';
+import { nodeHash } from '../../platform/runtime/node-hash.ts';
+import { nodeRandom } from '../../platform/runtime/node-random.ts';
+import { nodeDigests } from '../../platform/runtime/node-digests.ts';
+import { digestId } from '../service/acl/digest.ts';
+import { saslLoginOf } from '../service/connections/way.ts';
+import type { Way, WaySettings } from '../service/ports.ts';
+import type { EndpointSource } from '../../core/transfer/endpoint.ts';
+import { appFiles } from '../node/app-files.ts';
+import { computeAttemptTimeoutMs } from './access/attempt-timeout.ts';
+import { listening } from './access/help.ts';
+import { withTimeout } from '../../core/tasks/cancel.ts';
+import type { AuthText } from '../../features/transfer/cli/typed-command.ts';
 
 const CHROOT_TIMEOUT_MS = 5_000;
 /** A transfer keeps up to this many requests under way, and a few of its own besides. */

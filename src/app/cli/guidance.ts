@@ -1,8 +1,8 @@
 /** How every command guides: the list in the help, and the one line that a mistake gets. */
 
 import type { Command } from 'commander';
-import { connectProblem } from '../../model/connect-string.ts';
-import { oneLine } from '../../model/visible-text.ts';
+import { connectProblem } from '../../core/model/connect-string.ts';
+import { oneLine } from '../../core/model/visible-text.ts';
 import { NO_PASSWORDS } from './access/access-options.ts';
 
 const GROUPS = {

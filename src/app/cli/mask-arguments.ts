@@ -3,8 +3,8 @@
  * quoted as a bad connect string, a missing file or an unknown command, so it is masked on the stream itself.
  */
 
-import { maskLogins } from '../../model/connect-string.ts';
-import { maskCredentials, maskUnknownOption } from '../../model/mask-credentials.ts';
+import { maskLogins } from '../../core/model/connect-string.ts';
+import { maskCredentials, maskUnknownOption } from '../../core/model/mask-credentials.ts';
 
 /** Lists each password with its delimiters, because a short password alone also occurs in ordinary words. */
 function listReplacements(argv: readonly string[]): (readonly [secret: string, mask: string])[] {

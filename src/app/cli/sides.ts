@@ -4,27 +4,27 @@
  */
 
 import { join } from 'node:path';
-import type { Logger } from '../../../base/logger.ts';
-import { onCancel } from '../../../base/signal.ts';
-import { direct, networkOf } from '../../../contract/access.ts';
-import { UsageError } from '../../../model/errors.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { nodeStore } from '../../../platform/files/node-store.ts';
-import { nodeWays } from '../../../platform/way/node-way.ts';
-import { sshHost, sshTunnels } from '../../../platform/way/ssh/ssh-route.ts';
-import type { AskPerson, Way, WaySettings } from '../../../services/ports.ts';
-import type { EndpointSource } from '../../../transfer/endpoint.ts';
-import { JUTE_MAX_BUFFER_DEFAULT } from '../../../wire/framing.ts';
-import { openAppSecrets } from '../../app-secrets.ts';
-import { openAccess, type SideAccess } from '../access/open-access.ts';
-import { passwordsOf, type Environment, type SideName } from '../access/passwords.ts';
-import { checkProduction } from '../access/production-warning.ts';
-import { openedAt } from '../access/saved-passwords.ts';
-import { troubleOf } from '../access/trouble.ts';
-import type { AccessText } from '../access/access-options.ts';
-import { isFiles } from '../data-dir/words.ts';
-import type { Terminal } from '../terminal.ts';
-import { terminalAsker } from '../way-questions.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { onCancel } from '../../core/base/signal.ts';
+import { direct, networkOf } from '../contract/access.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import { nodeRandom } from '../../platform/runtime/node-random.ts';
+import { nodeStore } from '../../platform/files/node-store.ts';
+import { nodeWays } from '../../platform/routes/node-way.ts';
+import { sshHost, sshTunnels } from '../../platform/routes/ssh/ssh-route.ts';
+import type { AskPerson, Way, WaySettings } from '../service/ports.ts';
+import type { EndpointSource } from '../../core/transfer/endpoint.ts';
+import { JUTE_MAX_BUFFER_DEFAULT } from '../../core/wire/framing.ts';
+import { openAppSecrets } from '../node/app-secrets.ts';
+import { openAccess, type SideAccess } from './access/open-access.ts';
+import { passwordsOf, type Environment, type SideName } from './access/passwords.ts';
+import { checkProduction } from './access/production-warning.ts';
+import { openedAt } from './access/saved-passwords.ts';
+import { troubleOf } from './access/trouble.ts';
+import type { AccessText } from './access/access-options.ts';
+import { isFiles } from '../../features/data-dir/cli/words.ts';
+import type { Terminal } from './terminal.ts';
+import { terminalAsker } from './way-questions.ts';
 import {
   SAVED,
   type LiveText,
@@ -32,7 +32,7 @@ import {
   type TransferCommand,
   type TransferSettings,
   type TransferTask,
-} from './typed-command.ts';
+} from '../../features/transfer/cli/typed-command.ts';
 import { ensembleSource, type EnsembleSource } from './ensemble.ts';
 
 export interface Sides {

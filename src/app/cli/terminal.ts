@@ -2,8 +2,8 @@
 
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
-import { onCancel, type CancelSignal } from '../../base/signal.ts';
-import { harmless } from '../../model/visible-text.ts';
+import { onCancel, type CancelSignal } from '../../core/base/signal.ts';
+import { harmless } from '../../core/model/visible-text.ts';
 
 export interface Terminal {
   /** Whether a person can be asked. */

@@ -1,7 +1,7 @@
 /** What the way to a server asks (platform/way/ssh), put to the person at the terminal. */
 
-import { onCancel, type CancelSignal } from '../../base/signal.ts';
-import type { AskPerson, WayAnswer, WayQuestion } from '../../services/ports.ts';
+import { onCancel, type CancelSignal } from '../../core/base/signal.ts';
+import type { AskPerson, WayAnswer, WayQuestion } from '../service/ports.ts';
 import type { Terminal } from './terminal.ts';
 
 /**

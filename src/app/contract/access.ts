@@ -1,8 +1,8 @@
 /** How a connection reaches its servers, and as whom, besides the credentials of `auth`: TLS, SASL, Kerberos, SSH, Kubernetes, addresses. */
 
 import * as v from 'valibot';
-import { DNS_LABEL } from '../model/cluster-names.ts';
-import { SERVER_PRINCIPAL } from '../model/principal.ts';
+import { DNS_LABEL } from '../../core/model/cluster-names.ts';
+import { SERVER_PRINCIPAL } from '../../core/model/principal.ts';
 
 /** An absolute path on the machine of the host. */
 const File = v.pipe(v.string(), v.minLength(1));

@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { CONFIDENCE_LEVELS } from '../model/confidence.ts';
+import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
 import { Id64, ZPath } from './shapes.ts';
 
 export const Finding = v.object({

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { command } from './define.ts';
 import { Count, ZPath } from './shapes.ts';
-import { TransferJob, TransferNode } from './transfer.ts';
+import { TransferJob, TransferNode } from './jobs.ts';
 
 /** One act of a person: a save, an ACL change, a deletion, a job. */
 export const HistoryOperation = v.object({

@@ -1,7 +1,7 @@
 /** Jobs on many nodes: export, import, copy, move, delete, ACLs, comparison. Every job is seen by every view. */
 
 import * as v from 'valibot';
-import { WARNING_KINDS } from '../model/job-warnings.ts';
+import { WARNING_KINDS } from '../../core/model/job-warnings.ts';
 import { command } from './define.ts';
 import { AclShape, Count, Data, FailureShape, Id64, StatShape, ZPath } from './shapes.ts';
 

@@ -1,6 +1,6 @@
 /** What messages of failures say, as keys that the view has a text for: `reason.<word>`. */
 
-import type { Reason } from '../model/errors.ts';
+import type { Reason } from '../../core/model/errors.ts';
 
 /** With `id`, it is of that local server; `cause` is a line of its log, shown beside the text. */
 export const REASONS = [

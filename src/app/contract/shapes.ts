@@ -1,7 +1,7 @@
 /** Values that many commands and events carry, each with its run-time schema. */
 
 import * as v from 'valibot';
-import { createPathProblem, pathProblem } from '../model/zpath.ts';
+import { createPathProblem, pathProblem } from '../../core/model/zpath.ts';
 
 /** A 64-bit id: bigint in memory, on the IPC and in the WebSocket's MessagePack alike. */
 export const Id64 = v.bigint();

@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { CONFIDENCE_LEVELS } from '../model/confidence.ts';
+import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
 import { Count, Id64 } from './shapes.ts';
 
 /** What can be done with a source besides listing and reading its nodes. */

@@ -1,9 +1,9 @@
 /** The stored secrets, the same for the desktop, the browser host and the command line. */
 
 import { join } from 'node:path';
-import type { Logger } from '../base/logger.ts';
-import { systemKeychain, type Keychain } from '../platform/secrets/keychain.ts';
-import { openVault, type FormerSecrets, type Vault } from '../platform/secrets/vault.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { systemKeychain, type Keychain } from '../../platform/secrets/keychain.ts';
+import { openVault, type FormerSecrets, type Vault } from '../../platform/secrets/vault.ts';
 import { firstLineOf } from './password-file.ts';
 
 export interface AppSecretsOptions {

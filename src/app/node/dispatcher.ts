@@ -10,9 +10,9 @@ import { COMMANDS, type CommandName, type Params } from '../contract/contract.ts
 import type { Command } from '../contract/define.ts';
 import type { Failure } from '../contract/shapes.ts';
 import type { CallOutcome } from '../contract/wire-api.ts';
-import type { Caller, CallContext, Handler } from '../services/context.ts';
-import { makeFailure, toFailure } from '../services/failure.ts';
-import type { Services } from '../services/services.ts';
+import type { Caller, CallContext, Handler } from '../service/context.ts';
+import { makeFailure, toFailure } from '../service/failure.ts';
+import type { Services } from '../service/services.ts';
 
 /** Calls of one view that may run at once; one more is refused. */
 const CALLS_AT_ONCE_MAX = 1_000;

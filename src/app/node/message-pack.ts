@@ -1,5 +1,5 @@
 /**
- * Frames as MessagePack: the host's half of what src/view/api/frames.ts does, with the same options. The two layers
+ * Frames as MessagePack: the host's half of what src/app/view/api/frames.ts does, with the same options. The two layers
  * may not import each other; test/contract holds them together.
  */
 

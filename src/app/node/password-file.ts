@@ -1,10 +1,10 @@
 /** Files that hold a password, as people save them. */
 
 import { readFileSync } from 'node:fs';
-import { decodeTextFile } from '../base/text-file.ts';
-import { errorMessage } from '../base/thrown.ts';
-import { UsageError } from '../model/errors.ts';
-import { oneLine } from '../model/visible-text.ts';
+import { decodeTextFile } from '../../core/base/text-file.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import { oneLine } from '../../core/model/visible-text.ts';
 
 /**
  * The lines of a small file: UTF-8, or what editors and PowerShell make of it.

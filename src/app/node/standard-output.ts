@@ -1,8 +1,8 @@
 /** Makes a failed write to standard output fail the process. A reader that closes the pipe is not a failure. */
 
 import { fstatSync, writeSync } from 'node:fs';
-import { systemCode } from '../base/thrown.ts';
-import { fileFailure } from '../platform/files/file-failure.ts';
+import { systemCode } from '../../core/base/thrown.ts';
+import { fileFailure } from '../../platform/files/file-failure.ts';
 
 const EXIT_FAILED = 1;
 const STDOUT = 1;

@@ -1,7 +1,7 @@
 /** Reports for people who look at the terminal, or at the log of whatever started us. */
 
-import type { Logger, LogLevel } from '../base/logger.ts';
-import { harmless, oneLine } from '../model/visible-text.ts';
+import type { Logger, LogLevel } from '../../core/base/logger.ts';
+import { harmless, oneLine } from '../../core/model/visible-text.ts';
 
 const RANK: Readonly<Record<LogLevel, number>> = { debug: 0, info: 1, warn: 2, error: 3 };
 

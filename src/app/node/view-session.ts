@@ -5,8 +5,8 @@
  */
 
 import { createBirpc } from 'birpc';
-import type { Logger } from '../base/logger.ts';
-import { errorMessage } from '../base/thrown.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
 import type { Failure } from '../contract/shapes.ts';
 import type { CallOutcome, HostFunctions, ViewFunctions } from '../contract/wire-api.ts';
 import { ownBytes } from './own-bytes.ts';

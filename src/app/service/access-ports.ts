@@ -1,7 +1,7 @@
 /** What connections need of this machine besides sockets: its Kerberos, its kubectl, its home directory. */
 
-import type { CancelSignal } from '../base/signal.ts';
-import type { SaslLogin } from '../client/sasl.ts';
+import type { CancelSignal } from '../../core/base/signal.ts';
+import type { SaslLogin } from '../../core/client/sasl.ts';
 import type { KerberosIdentity, KubeContext, KubeServers } from '../contract/access-lookups.ts';
 import type { KerberosAccess, KubernetesAccess } from '../contract/access.ts';
 

@@ -1,7 +1,7 @@
 /** What every command handler gets beside its params, and how handlers are typed. */
 
-import type { Unsubscribe } from '../base/emitter.ts';
-import type { CancelSignal } from '../base/signal.ts';
+import type { Unsubscribe } from '../../core/base/emitter.ts';
+import type { CancelSignal } from '../../core/base/signal.ts';
 import type { CommandName, EventName, EventPayload, Params, Result } from '../contract/contract.ts';
 
 /** The window or page that calls; what it asked to be kept going ends with it. */

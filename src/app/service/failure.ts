@@ -3,12 +3,12 @@
  * to try. What is not one of our errors is a bug, and says so.
  */
 
-import { errorMessage } from '../base/thrown.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
 import type { Hint } from '../contract/hints.ts';
 import type { Failure, FailureLayer } from '../contract/shapes.ts';
-import { UnsupportedError } from '../model/capabilities.ts';
-import type { FailureCode } from '../model/failure-codes.ts';
-import { KeeperError, UsageError, ZooError, type Reason } from '../model/errors.ts';
+import { UnsupportedError } from '../../core/model/capabilities.ts';
+import type { FailureCode } from '../../core/model/failure-codes.ts';
+import { KeeperError, UsageError, ZooError, type Reason } from '../../core/model/errors.ts';
 
 interface Row {
   readonly layer: FailureLayer;

@@ -3,27 +3,27 @@
  * chance and sockets come in through here and nowhere else.
  */
 
-import type { ClientOptions, ZooKeeper } from '../client/api.ts';
-import type { ServerAddress, Transport } from '../client/transport.ts';
-import type { Clock } from '../base/clock.ts';
-import type { Event } from '../base/emitter.ts';
-import type { Logger } from '../base/logger.ts';
-import type { MessageDigests } from '../base/message-digests.ts';
-import type { Random } from '../base/random.ts';
-import type { CancelSignal } from '../base/signal.ts';
+import type { ClientOptions, ZooKeeper } from '../../core/client/api.ts';
+import type { ServerAddress, Transport } from '../../core/client/transport.ts';
+import type { Clock } from '../../core/base/clock.ts';
+import type { Event } from '../../core/base/emitter.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import type { MessageDigests } from '../../core/base/message-digests.ts';
+import type { Random } from '../../core/base/random.ts';
+import type { CancelSignal } from '../../core/base/signal.ts';
 import type { Access, AccessSecretName } from '../contract/access.ts';
-import type { ApacheFound, EngineName, LabFiles } from '../contract/local-ensemble.ts';
+import type { ApacheFound, EngineName, LabFiles } from '../../features/local-ensemble/contract.ts';
 import type { Question } from '../contract/questions.ts';
 import type { SecretsState, SecretsWish } from '../contract/secrets.ts';
-import type { DataDisk } from '../offline/ports.ts';
-import type { AppendLog, ExportCompression, ExportInput, ExportOutput, TransferTools } from '../transfer/ports.ts';
-import type { Signer } from '../monitoring/webhooks/request.ts';
-import type { WebhookResponse } from '../monitoring/webhooks/response.ts';
+import type { DataDisk } from '../../features/data-dir/core/ports.ts';
+import type { AppendLog, ExportCompression, ExportInput, ExportOutput, TransferTools } from '../../core/transfer/ports.ts';
+import type { Signer } from '../../features/health/core/webhooks/request.ts';
+import type { WebhookResponse } from '../../features/health/core/webhooks/response.ts';
 import type { HostWindow } from './window-ports.ts';
 import type { AccessPorts } from './access-ports.ts';
-import type { LensFolder } from './lenses/shelf.ts';
-import type { OpenLockStore } from './comparisons/lock-store.ts';
-import type { StageMachine } from './lab/stage-ports.ts';
+import type { LensFolder } from '../../features/lenses/service/shelf.ts';
+import type { OpenLockStore } from '../../features/comparisons/service/lock-store.ts';
+import type { StageMachine } from '../../features/lab/service/stage-ports.ts';
 
 export type { SecretsState, SecretsWish };
 

@@ -1,31 +1,31 @@
 /** Creates the services that live as long as the app, in dependency order, and connects them to each other. */
 
-import type { Emitter, Event } from '../base/emitter.ts';
+import type { Emitter, Event } from '../../core/base/emitter.ts';
 import type { Profile } from '../contract/connections.ts';
-import { connectZooKeeper } from '../client/connect-zookeeper.ts';
-import { adminCommand } from '../client/admin-command.ts';
-import { fourLetterWord } from '../client/four-letter.ts';
+import { connectZooKeeper } from '../../core/client/connect-zookeeper.ts';
+import { adminCommand } from '../../core/client/admin-command.ts';
+import { fourLetterWord } from '../../core/client/four-letter.ts';
 import type { IdentityParts } from './acl/identities.ts';
 import { createSettings } from './app/app-service.ts';
 import { createNotices } from './app/notices.ts';
 import { createWindowDesk } from './app/window-desk.ts';
 import { createCluster, type ClusterService } from './cluster/cluster-service.ts';
 import { createConnections, type ConnectionsService } from './connections/connections-service.ts';
-import { Consoles } from './console/panel/console-handlers.ts';
+import { Consoles } from '../../features/console/service/panel/console-handlers.ts';
 import type { ServiceEvent, Tell } from './context.ts';
 import type { HandlerParts } from './handlers.ts';
 import { Journal } from './history/journal.ts';
-import { createLab, type LocalEnsembles } from './local-ensemble/local-ensembles.ts';
-import { MonitoringService } from './monitoring/monitoring-service.ts';
+import { createLab, type LocalEnsembles } from '../../features/local-ensemble/service/local-ensembles.ts';
+import { MonitoringService } from '../../features/health/service/monitoring-service.ts';
 import type { AskServer, Ports } from './ports.ts';
-import { RecentLogins } from './probe/recent-logins.ts';
+import { RecentLogins } from './connection-test/recent-logins.ts';
 import { createNeeds } from './profiles/needs.ts';
 import { createProfiles, type ProfilesService } from './profiles/profiles-service.ts';
-import { createPractice } from './practice/practice-service.ts';
+import { createPractice } from '../../features/playground/service/practice-service.ts';
 import { createQuestions } from './questions/questions-service.ts';
 import { Sources } from './sources/sources.ts';
-import { TransferService } from './transfer/transfer-service.ts';
-import { createJob } from '../transfer/job.ts';
+import { TransferService } from './jobs/transfer-service.ts';
+import { createJob } from '../../core/transfer/job.ts';
 import { setWatchesAgain } from './watches/watches-service.ts';
 
 export type ServiceGraph = Omit<HandlerParts, 'start'>;

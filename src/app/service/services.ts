@@ -3,18 +3,18 @@
  * events come out. Nothing here knows which host runs it.
  */
 
-import { Emitter, type Event } from '../base/emitter.ts';
-import type { Logger } from '../base/logger.ts';
+import { Emitter, type Event } from '../../core/base/emitter.ts';
+import type { Logger } from '../../core/base/logger.ts';
 import { direct, type Access } from '../contract/access.ts';
 import { PROFILE_DEFAULTS, type ProfileEnvironment } from '../contract/connections.ts';
-import type { LabOptions } from '../contract/local-ensemble.ts';
+import type { LabOptions } from '../../features/local-ensemble/contract.ts';
 import type { StartChoice } from './app/app-service.ts';
 import type { WindowDesk } from './app/window-desk.ts';
 import type { Handlers, ServiceEvent } from './context.ts';
 import { allHandlers } from './handlers.ts';
 import type { AccessSecrets, Ports } from './ports.ts';
-import { plainConnectString, readConnectString } from '../model/connect-string.ts';
-import { isLoopback } from '../model/server-names.ts';
+import { plainConnectString, readConnectString } from '../../core/model/connect-string.ts';
+import { isLoopback } from '../../core/model/server-names.ts';
 import { profileByName, profileReaching } from './profiles/by-name.ts';
 import type { ProfilesService } from './profiles/profiles-service.ts';
 import { createServiceGraph } from './service-graph.ts';

@@ -1,9 +1,9 @@
 /** One change to many nodes: they are read, the view shows each difference, and what was shown is written. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { NodeValue } from './nodes.ts';
-import { AclShape, Count, Data, FailureShape, Id64, StatShape, Version, ZPath } from './shapes.ts';
+import { command } from '../../app/contract/define.ts';
+import { NodeValue } from '../../app/contract/nodes.ts';
+import { AclShape, Count, Data, FailureShape, Id64, StatShape, Version, ZPath } from '../../app/contract/shapes.ts';
 
 export const MANY_NODES_MAX = 5_000;
 /** Of the values that are read for one change. */

@@ -1,8 +1,8 @@
 /** ZooKeeper beside its neighbours, for those who learn: four protocols on three machines, and three kinds of lock. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { Count } from './shapes.ts';
+import { command } from '../../app/contract/define.ts';
+import { Count } from '../../app/contract/shapes.ts';
 
 export const PROTOCOL_NAMES = ['twoPhase', 'threePhase', 'paxos', 'zab'] as const;
 export type ProtocolName = (typeof PROTOCOL_NAMES)[number];

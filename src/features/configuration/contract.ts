@@ -1,8 +1,8 @@
 /** Settings that teams keep in nodes: all values below a path at once. They are written as any many (many.ts). */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { Count, Data, StatShape, ZPath } from './shapes.ts';
+import { command } from '../../app/contract/define.ts';
+import { Count, Data, StatShape, ZPath } from '../../app/contract/shapes.ts';
 
 /** A node with a value, or without children. */
 export const Setting = v.object({

@@ -1,8 +1,8 @@
 /** The console in the window: lines go in, and what they print comes as events. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { Count } from './shapes.ts';
+import { command } from '../../app/contract/define.ts';
+import { Count } from '../../app/contract/shapes.ts';
 
 /** Characters of what is typed or pasted at once. */
 export const CONSOLE_INPUT_MAX = 2_000_000;

@@ -1,11 +1,11 @@
 /** Locks, elections, semaphores, queues, groups and services that clients keep in nodes: who has them, and who waits. */
 
 import * as v from 'valibot';
-import { CONFIDENCE_LEVELS } from '../model/confidence.ts';
-import { command } from './define.ts';
-import { Finding } from './finding.ts';
-import { ConnectionListGap } from './sessions.ts';
-import { ConnectionRef, Count, Id64, ZPath } from './shapes.ts';
+import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
+import { command } from '../../app/contract/define.ts';
+import { Finding } from '../../app/contract/finding.ts';
+import { ConnectionListGap } from '../sessions/contract.ts';
+import { ConnectionRef, Count, Id64, ZPath } from '../../app/contract/shapes.ts';
 
 /** One that takes part, by its node. What no server tells is null. */
 export const Participant = v.object({

@@ -1,11 +1,11 @@
 /** A server's snapshots and logs, opened as a source: its moments, its changes, its health, and how things are put back. */
 
 import * as v from 'valibot';
-import { CONFIDENCE_LEVELS } from '../model/confidence.ts';
-import { FILE_PROBLEMS, REMEDIES, SKIP_REASONS } from '../model/file-problems.ts';
-import { command } from './define.ts';
-import { ConnectionRef, Count, Id64, ZPath } from './shapes.ts';
-import { SessionDeeds, TransferNode, WriteWork } from './transfer.ts';
+import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
+import { FILE_PROBLEMS, REMEDIES, SKIP_REASONS } from './core/file-problems.ts';
+import { command } from '../../app/contract/define.ts';
+import { ConnectionRef, Count, Id64, ZPath } from '../../app/contract/shapes.ts';
+import { SessionDeeds, TransferNode, WriteWork } from '../../app/contract/jobs.ts';
 
 export const CHANGE_KINDS = [
   'create',

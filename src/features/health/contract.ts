@@ -1,10 +1,10 @@
 /** An ensemble's health over time: its figures, its alarms, the rules behind them, and the check-up. */
 
 import * as v from 'valibot';
-import { CONFIDENCE_LEVELS } from '../model/confidence.ts';
-import { command } from './define.ts';
-import { Finding } from './finding.ts';
-import { Count } from './shapes.ts';
+import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
+import { command } from '../../app/contract/define.ts';
+import { Finding } from '../../app/contract/finding.ts';
+import { Count } from '../../app/contract/shapes.ts';
 
 /** A finding about servers, or with none about the whole ensemble. The facts `value` and `limit` are in the fact `unit`. */
 export const HealthFinding = v.object({

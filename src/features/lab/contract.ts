@@ -1,9 +1,9 @@
 /** The lab's stage: a local ensemble behind a proxy, with the events of its servers. All that is done to it is a script. */
 
 import * as v from 'valibot';
-import type { LabEvent } from '../model/server-events.ts';
-import { command } from './define.ts';
-import { LabServer } from './local-ensemble.ts';
+import type { LabEvent } from '../../core/model/server-events.ts';
+import { command } from '../../app/contract/define.ts';
+import { LabServer } from '../local-ensemble/contract.ts';
 
 export const StageServer = v.object({
   ...v.pick(LabServer, ['id', 'observer', 'state', 'clientPort', 'zxid']).entries,

@@ -1,9 +1,9 @@
 /** Products that keep their state in the tree, as lenses read them. A lens brings its own words, in both languages. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { Finding } from './finding.ts';
-import { ConnectionRef, Count, Id64, ZPath } from './shapes.ts';
+import { command } from '../../app/contract/define.ts';
+import { Finding } from '../../app/contract/finding.ts';
+import { ConnectionRef, Count, Id64, ZPath } from '../../app/contract/shapes.ts';
 
 /** A plain string is the same in every language. It may hold names and values of others. */
 const Phrase = v.union([v.string(), v.object({ en: v.string(), zh: v.string() })]);

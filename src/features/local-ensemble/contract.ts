@@ -4,8 +4,8 @@
  */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { Count, FailureShape, Id64 } from './shapes.ts';
+import { command } from '../../app/contract/define.ts';
+import { Count, FailureShape, Id64 } from '../../app/contract/shapes.ts';
 
 /** Whose servers: the embedded one, or Apache ZooKeeper on Java. Both run on the same files. */
 export const LAB_ENGINES = ['embedded', 'apache'] as const;

@@ -1,9 +1,9 @@
 /** What an ensemble is used for, as far as names and a few values tell. */
 
 import * as v from 'valibot';
-import { CONFIDENCE_LEVELS } from '../model/confidence.ts';
-import { command } from './define.ts';
-import { ConnectionRef, Count, ZPath } from './shapes.ts';
+import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
+import { command } from '../../app/contract/define.ts';
+import { ConnectionRef, Count, ZPath } from '../../app/contract/shapes.ts';
 
 const found = { path: ZPath };
 /** Who stands first in a queue of sequential nodes: the holder of a lock, the leader of an election. */

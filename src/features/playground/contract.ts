@@ -1,8 +1,8 @@
 /** Locks, elections, queues, counters and services to be tried out on a local ensemble, by two clients beside each other. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { ConnectionRef, Count, FailureShape, Id64, ZPath } from './shapes.ts';
+import { command } from '../../app/contract/define.ts';
+import { ConnectionRef, Count, FailureShape, Id64, ZPath } from '../../app/contract/shapes.ts';
 
 export const PRACTICE_RECIPES = ['lock', 'election', 'queue', 'counter', 'service'] as const;
 export type PracticeRecipe = (typeof PRACTICE_RECIPES)[number];

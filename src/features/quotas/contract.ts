@@ -1,8 +1,8 @@
 /** Quotas: limits on the nodes and bytes of a subtree, and how much of them is used. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { Count, Id64, ZPath } from './shapes.ts';
+import { command } from '../../app/contract/define.ts';
+import { Count, Id64, ZPath } from '../../app/contract/shapes.ts';
 
 /** Null: no limit. */
 const Limit = v.nullable(v.pipe(Count, v.maxValue(Number.MAX_SAFE_INTEGER)));

@@ -1,8 +1,8 @@
 /** Walks that only read: a search by a filter, and the measuring of what fills a tree. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { Count, StatShape, ZPath } from './shapes.ts';
+import { command } from '../../app/contract/define.ts';
+import { Count, StatShape, ZPath } from '../../app/contract/shapes.ts';
 
 /** More are counted, and not told. */
 export const HITS_MAX = 10_000;

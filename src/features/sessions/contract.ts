@@ -1,8 +1,8 @@
 /** The clients of an ensemble: who is connected where, what is theirs, and when they end. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { ConnectionRef, Count, Id64, StatShape, ZPath } from './shapes.ts';
+import { command } from '../../app/contract/define.ts';
+import { ConnectionRef, Count, Id64, StatShape, ZPath } from '../../app/contract/shapes.ts';
 
 /**
  * Why a session that no server lists may still be connected:

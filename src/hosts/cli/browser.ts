@@ -1,7 +1,7 @@
 /** Shows an address: Chromium, Chrome or Edge as an app window, else whatever the system opens pages with. */
 
 import { join } from 'node:path';
-import type { Machine } from './machine.ts';
+import type { Machine } from '../../app/cli/machine.ts';
 
 const ON_LINUX = [
   'chromium',

@@ -1,24 +1,24 @@
 /** The command line: words in, one command out, or what to print and the exit code. */
 
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
-import { ENVIRONMENTS, type ProfileEnvironment } from '../../contract/connections.ts';
-import { EXIT_USAGE } from '../exit-codes.ts';
-import { addConnectionsCommand, type ConnectionsCommand } from './connections/command.ts';
-import { addDataDirCommands, DATA_DIR_VERBS, type DataDirCommand } from './data-dir/command.ts';
-import { addDemoCommand, type DemoCommand } from './demo/command.ts';
-import { addEnsembleCommand, type EnsembleCommand } from './ensemble/command.ts';
-import { accessOptions, readAccess, type AccessOptions, type AccessText } from './access/access-options.ts';
-import { groupCommands, mistakeText, unknownCommand } from './guidance.ts';
-import { addLensCommand, type LensCommand } from './lens/command.ts';
-import { addLabCommand, type LabCommand } from './lab/command.ts';
-import { addLookCommands, LOOK_VERBS, type LookCommand } from './look/command.ts';
-import { maskUsageError } from './mask-arguments.ts';
-import { addMonitoringCommands, MONITORING_VERBS, type MonitoringCommand } from './monitoring/command.ts';
-import { addSearchCommands, SEARCH_VERBS, type SearchCommand } from './search/command.ts';
-import { addShCommand, shArguments, type ShCommand } from './sh/command.ts';
-import { readConnect } from './transfer/arguments.ts';
-import type { TransferCommand } from './transfer/typed-command.ts';
-import { addTransferCommands, TRANSFER_VERBS, type Environment } from './transfer/commands.ts';
+import { ENVIRONMENTS, type ProfileEnvironment } from '../../app/contract/connections.ts';
+import { EXIT_USAGE } from '../../app/node/exit-codes.ts';
+import { addConnectionsCommand, type ConnectionsCommand } from '../../app/cli/connections/command.ts';
+import { addDataDirCommands, DATA_DIR_VERBS, type DataDirCommand } from '../../features/data-dir/cli/command.ts';
+import { addDemoCommand, type DemoCommand } from '../../features/local-ensemble/cli/demo/command.ts';
+import { addEnsembleCommand, type EnsembleCommand } from '../../features/local-ensemble/cli/command.ts';
+import { accessOptions, readAccess, type AccessOptions, type AccessText } from '../../app/cli/access/access-options.ts';
+import { groupCommands, mistakeText, unknownCommand } from '../../app/cli/guidance.ts';
+import { addLensCommand, type LensCommand } from '../../features/lenses/cli/command.ts';
+import { addLabCommand, type LabCommand } from '../../features/lab/cli/command.ts';
+import { addLookCommands, LOOK_VERBS, type LookCommand } from '../../features/sessions/cli/command.ts';
+import { maskUsageError } from '../../app/cli/mask-arguments.ts';
+import { addMonitoringCommands, MONITORING_VERBS, type MonitoringCommand } from '../../features/health/cli/command.ts';
+import { addSearchCommands, SEARCH_VERBS, type SearchCommand } from '../../features/search/cli/command.ts';
+import { addShCommand, shArguments, type ShCommand } from '../../features/console/cli/command.ts';
+import { readConnect } from '../../app/cli/arguments.ts';
+import type { TransferCommand } from '../../features/transfer/cli/typed-command.ts';
+import { addTransferCommands, TRANSFER_VERBS, type Environment } from '../../features/transfer/cli/commands.ts';
 
 export type CliCommand =
   /** `file`: an export to look into; as it was typed. */

@@ -6,10 +6,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { DESKTOP_FAILED } from '../exit-codes.ts';
-import type { AppFiles } from '../app-files.ts';
+import { DESKTOP_FAILED } from '../../app/node/exit-codes.ts';
+import type { AppFiles } from '../../app/node/app-files.ts';
 import { downloadElectron, type DownloadLimits } from './electron-download.ts';
-import { hasDisplay, type Machine } from './machine.ts';
+import { hasDisplay, type Machine } from '../../app/cli/machine.ts';
 
 export type DesktopEnd =
   | { readonly kind: 'ended'; readonly exitCode: number }

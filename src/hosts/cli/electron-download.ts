@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { runAsNodeEnv } from '../../platform/processes/run-as-node.ts';
-import type { Machine } from './machine.ts';
+import type { Machine } from '../../app/cli/machine.ts';
 
 export interface DownloadLimits {
   readonly progressIntervalMs: number;

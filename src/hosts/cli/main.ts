@@ -1,11 +1,11 @@
 /** The entry of the `zooscope` command. */
 
-import { GUARD_WORD } from '../local-ensemble/guard-command.ts';
-import { runProcess } from './run-process.ts';
+import { GUARD_WORD } from '../../features/local-ensemble/node/guard-command.ts';
+import { runProcess } from '../../app/cli/run-process.ts';
 
 runProcess(async (argv) => {
   // The guard starts beside the servers, and needs nothing of the other commands.
   if (argv[0] === GUARD_WORD)
-    return (await import('../../platform/local-ensemble/guard-main.ts')).guardMain(argv.slice(1));
+    return (await import('../../features/local-ensemble/node/guard-main.ts')).guardMain(argv.slice(1));
   return (await import('./run.ts')).runCli(argv);
 });

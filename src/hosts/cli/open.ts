@@ -1,10 +1,10 @@
 /** `open`: the desktop app where it can be, else the browser, and one line that says why. */
 
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import type { WebHost } from '../web/web-host.ts';
 import { openBrowser } from './browser.ts';
 import { runDesktop } from './desktop.ts';
-import { hasDisplay, type Machine } from './machine.ts';
+import { hasDisplay, type Machine } from '../../app/cli/machine.ts';
 import { runServe, type ServeOptions } from './serve.ts';
 import { toldAddress } from './served-address.ts';
 

@@ -3,18 +3,18 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
-import type { Logger } from '../../base/logger.ts';
-import { isSystemError } from '../../base/thrown.ts';
-import { oneLine } from '../../model/visible-text.ts';
-import { UsageError } from '../../model/errors.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { isSystemError } from '../../core/base/thrown.ts';
+import { oneLine } from '../../core/model/visible-text.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import { dataDirectory } from '../../platform/files/data-directory.ts';
-import { appFiles, type AppFiles } from '../app-files.ts';
-import { logLevelOf, streamLogger } from '../stream-logger.ts';
-import { takePasswords, type Environment } from './access/passwords.ts';
+import { appFiles, type AppFiles } from '../../app/node/app-files.ts';
+import { logLevelOf, streamLogger } from '../../app/node/stream-logger.ts';
+import { takePasswords, type Environment } from '../../app/cli/access/passwords.ts';
 import { readCommandLine, type CliCommand } from './command-line.ts';
-import { thisMachine } from './machine.ts';
-import { createArgumentMask } from './mask-arguments.ts';
-import { printer, processTerminal } from './terminal.ts';
+import { thisMachine } from '../../app/cli/machine.ts';
+import { createArgumentMask } from '../../app/cli/mask-arguments.ts';
+import { printer, processTerminal } from '../../app/cli/terminal.ts';
 
 const EXIT_FAILED = 1;
 
@@ -81,29 +81,29 @@ async function runVerb(
     case 'search':
       return runClientCommand(command, parts, files, env);
     case 'dataDir':
-      return (await import('./data-dir/run-data-dir.ts')).runDataDir({
+      return (await import('../../features/data-dir/cli/run-data-dir.ts')).runDataDir({
         ...parts,
         command,
         stdout: process.stdout,
         signal: endSignal(),
       });
     case 'ensemble':
-      return (await import('./ensemble/from-here.ts')).ensembleFromHere({
+      return (await import('../../features/local-ensemble/cli/from-here.ts')).ensembleFromHere({
         ...parts,
         command,
         files,
         signal: endSignal(),
       });
     case 'connections':
-      return (await import('./connections/run-connections.ts')).runConnections({
+      return (await import('../../app/cli/connections/run-connections.ts')).runConnections({
         ...parts,
         command,
         terminal: processTerminal(),
       });
     case 'lab':
-      return (await import('./lab/run-lab.ts')).runLab({ ...parts, command, files, signal: endSignal() });
+      return (await import('../../features/lab/cli/run-lab.ts')).runLab({ ...parts, command, files, signal: endSignal() });
     case 'demo':
-      return (await import('./demo/run-demo.ts')).runDemo({ command, stderr, signal: endSignal() });
+      return (await import('../../features/local-ensemble/cli/demo/run-demo.ts')).runDemo({ command, stderr, signal: endSignal() });
     case 'serve':
       return (await import('./serve.ts')).runServe({ ...parts, ...command, files, env, signal: endSignal() });
     case 'open':
@@ -126,26 +126,26 @@ async function runClientCommand(
   const reaching = () => ({ ...parts, env, terminal: processTerminal() });
   switch (command.kind) {
     case 'sh':
-      return (await import('./sh/run-sh.ts')).runSh({ ...reaching(), command, version: files.version });
+      return (await import('../../features/console/cli/run-sh.ts')).runSh({ ...reaching(), command, version: files.version });
     case 'transfer': {
       // The JSON report contains error messages. Exported data does not pass through this function.
       const mask = createArgumentMask(process.argv.slice(2));
       const report = { ...streams, stdout: (text: string) => streams.stdout(mask(text)) };
-      return (await import('./transfer/from-here.ts')).transferFromHere({ ...parts, ...report, command, env });
+      return (await import('../../features/transfer/cli/from-here.ts')).transferFromHere({ ...parts, ...report, command, env });
     }
     case 'look':
-      return (await import('./look/run-look.ts')).runLook({ ...reaching(), command, signal: endSignal() });
+      return (await import('../../features/sessions/cli/run-look.ts')).runLook({ ...reaching(), command, signal: endSignal() });
     case 'monitoring':
-      return (await import('./monitoring/run-monitoring.ts')).runMonitoring({
+      return (await import('../../features/health/cli/run-monitoring.ts')).runMonitoring({
         ...reaching(),
         command,
         stdout: process.stdout,
         signal: endSignal(),
       });
     case 'lens':
-      return (await import('./lens/run-lens.ts')).runLens({ ...reaching(), command, signal: endSignal() });
+      return (await import('../../features/lenses/cli/run-lens.ts')).runLens({ ...reaching(), command, signal: endSignal() });
     case 'search':
-      return (await import('./search/run-search.ts')).runSearch({
+      return (await import('../../features/search/cli/run-search.ts')).runSearch({
         ...reaching(),
         command,
         stdout: process.stdout,

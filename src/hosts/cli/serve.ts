@@ -1,20 +1,20 @@
 /** The web host as a command: composes the app, serves it, prints its address, and ends cleanly. */
 
 import { join } from 'node:path';
-import { errorMessage, systemCode } from '../../base/thrown.ts';
+import { errorMessage, systemCode } from '../../core/base/thrown.ts';
 import { runAsNodeEnv } from '../../platform/processes/run-as-node.ts';
-import { aborted } from '../../tasks/cancel.ts';
+import { aborted } from '../../core/tasks/cancel.ts';
 import { isLoopback } from '../web/access.ts';
 import { startWebHost, type WebHost } from '../web/web-host.ts';
-import { accessOf } from './access/open-access.ts';
-import { givenPasswords, type Environment } from './access/passwords.ts';
-import type { AccessText } from './access/access-options.ts';
+import { accessOf } from '../../app/cli/access/open-access.ts';
+import { givenPasswords, type Environment } from '../../app/cli/access/passwords.ts';
+import type { AccessText } from '../../app/cli/access/access-options.ts';
 import { tellAddress } from './served-address.ts';
-import { openAppSecrets } from '../app-secrets.ts';
-import { composeApp, type App, type StartWay } from '../compose.ts';
-import type { AppFiles } from '../app-files.ts';
-import type { ProfileEnvironment } from '../../contract/connections.ts';
-import type { Logger } from '../../base/logger.ts';
+import { openAppSecrets } from '../../app/node/app-secrets.ts';
+import { composeApp, type App, type StartWay } from '../../app/node/compose.ts';
+import type { AppFiles } from '../../app/node/app-files.ts';
+import type { ProfileEnvironment } from '../../app/contract/connections.ts';
+import type { Logger } from '../../core/base/logger.ts';
 
 export interface ServeOptions {
   readonly files: AppFiles;

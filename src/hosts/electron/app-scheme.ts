@@ -2,8 +2,8 @@
 
 import { readFile } from 'node:fs/promises';
 import type { CustomScheme } from 'electron';
-import { SECURITY_HEADERS } from '../security-headers.ts';
-import type { StaticFiles } from '../static-files.ts';
+import { SECURITY_HEADERS } from '../../app/node/security-headers.ts';
+import type { StaticFiles } from '../../app/node/static-files.ts';
 
 export const SCHEME = 'app';
 const HOST = 'zooscope';

@@ -6,7 +6,7 @@
 import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { App } from 'electron';
-import type { Arrival } from '../../contract/window.ts';
+import type { Arrival } from '../../app/contract/window.ts';
 
 /**
  * The links and exports among arguments; all else is for Chromium, or nobody. A name needs the ending of an export, since

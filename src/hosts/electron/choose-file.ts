@@ -6,7 +6,7 @@ import { homedir } from 'node:os';
 import { basename, dirname, extname, isAbsolute, join } from 'node:path';
 import { app, BrowserWindow, dialog, type FileFilter, type OpenDialogOptions } from 'electron';
 import { fileFailure } from '../../platform/files/file-failure.ts';
-import type { ExportFiles, HostWindow } from '../../services/ports.ts';
+import type { ExportFiles, HostWindow } from '../../app/service/ports.ts';
 import { readPortalVersion, systemConfirmsReplace, usesGtk4 } from './replace-prompt.ts';
 import type { Texts } from './texts.ts';
 

@@ -17,17 +17,17 @@ import {
   shell,
   type BrowserWindow,
 } from 'electron';
-import type { Logger } from '../../base/logger.ts';
-import { errorMessage } from '../../base/thrown.ts';
-import type { Arrival, PageMenu } from '../../contract/window.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
+import type { Arrival, PageMenu } from '../../app/contract/window.ts';
 import { nodeStore } from '../../platform/files/node-store.ts';
-import type { WindowDesk } from '../../services/app/window-desk.ts';
-import type { AppFiles } from '../app-files.ts';
-import { openAppSecrets } from '../app-secrets.ts';
-import { composeApp, type App } from '../compose.ts';
-import { DESKTOP_FAILED } from '../exit-codes.ts';
-import { listStaticFiles } from '../static-files.ts';
-import type { CallDoor } from '../view-session.ts';
+import type { WindowDesk } from '../../app/service/app/window-desk.ts';
+import type { AppFiles } from '../../app/node/app-files.ts';
+import { openAppSecrets } from '../../app/node/app-secrets.ts';
+import { composeApp, type App } from '../../app/node/compose.ts';
+import { DESKTOP_FAILED } from '../../app/node/exit-codes.ts';
+import { listStaticFiles } from '../../app/node/static-files.ts';
+import type { CallDoor } from '../../app/node/view-session.ts';
 import { createActivator } from './activation.ts';
 import { appSchemeHandler, isOurPage, SCHEME } from './app-scheme.ts';
 import { argumentsAfter, arrivalsIn } from './arrivals.ts';

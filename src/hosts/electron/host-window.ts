@@ -5,7 +5,7 @@ import { release } from 'node:os';
 import { join } from 'node:path';
 import type { Shell } from 'electron';
 import { fileFailure } from '../../platform/files/file-failure.ts';
-import type { HostWindow } from '../../services/ports.ts';
+import type { HostWindow } from '../../app/service/ports.ts';
 
 export interface HostWindowOptions {
   readonly shell: Pick<Shell, 'showItemInFolder'>;

@@ -5,8 +5,8 @@
  */
 
 import type { IpcMain, IpcMainEvent, WebContents } from 'electron';
-import type { Logger } from '../../base/logger.ts';
-import { serveView, type OpenDoor, type ViewChannel } from '../view-session.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { serveView, type OpenDoor, type ViewChannel } from '../../app/node/view-session.ts';
 import { CLOSED, FRAME, OPEN } from './channels.ts';
 
 export interface IpcDoorOptions {

@@ -1,7 +1,7 @@
 /** What the system is told of jobs on many nodes: how far they are, and which ended. Pure. */
 
-import { visible } from '../../model/visible-text.ts';
-import type { TransferJob } from '../../contract/transfer.ts';
+import { visible } from '../../core/model/visible-text.ts';
+import type { TransferJob } from '../../app/contract/jobs.ts';
 
 export type Jobs = ReadonlyMap<string, TransferJob>;
 

@@ -4,7 +4,7 @@
  */
 
 import type { App, Session, Shell, WebContents } from 'electron';
-import type { Logger } from '../../base/logger.ts';
+import type { Logger } from '../../core/base/logger.ts';
 import { isOurPage } from './app-scheme.ts';
 
 /** Sites that a link of ours may lead to, in the system's browser. */

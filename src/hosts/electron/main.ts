@@ -3,11 +3,11 @@
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { app, protocol } from 'electron';
-import type { Logger } from '../../base/logger.ts';
+import type { Logger } from '../../core/base/logger.ts';
 import { dataDirectory } from '../../platform/files/data-directory.ts';
 import { importLoginPath } from '../../platform/processes/login-path.ts';
-import { appFiles } from '../app-files.ts';
-import { logLevelOf, streamLogger } from '../stream-logger.ts';
+import { appFiles } from '../../app/node/app-files.ts';
+import { logLevelOf, streamLogger } from '../../app/node/stream-logger.ts';
 import { APP_SCHEME } from './app-scheme.ts';
 import { arrivalsIn, collectArrivals } from './arrivals.ts';
 import { startDesktop } from './desktop.ts';

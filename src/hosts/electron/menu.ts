@@ -4,7 +4,7 @@
  */
 
 import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron';
-import type { MenuEntry, PageMenu } from '../../contract/window.ts';
+import type { MenuEntry, PageMenu } from '../../app/contract/window.ts';
 import type { Texts } from './texts.ts';
 
 const SEPARATOR: MenuItemConstructorOptions = { type: 'separator' };

@@ -1,8 +1,8 @@
 /** The main process as one more view: what it has to know of the app, by the same contract as the page. */
 
-import { DEFAULT_SETTINGS, type Settings } from '../../contract/app.ts';
-import type { TransferJob } from '../../contract/transfer.ts';
-import type { CallDoor } from '../view-session.ts';
+import { DEFAULT_SETTINGS, type Settings } from '../../app/contract/app.ts';
+import type { TransferJob } from '../../app/contract/jobs.ts';
+import type { CallDoor } from '../../app/node/view-session.ts';
 import type { Jobs } from './jobs.ts';
 
 /** Tells the settings now, and whenever they change. */

@@ -5,7 +5,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { dialog, type BrowserWindow } from 'electron';
-import type { Logger } from '../../base/logger.ts';
+import type { Logger } from '../../core/base/logger.ts';
 import type { Texts } from './texts.ts';
 
 /** ERR_ABORTED: another load took the place of this one, as a reload does. */

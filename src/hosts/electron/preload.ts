@@ -4,7 +4,7 @@
  */
 
 import { contextBridge, ipcRenderer, webUtils, type IpcRendererEvent } from 'electron';
-import { BRIDGE_NAME, type ViewBridge } from '../../contract/wire-api.ts';
+import { BRIDGE_NAME, type ViewBridge } from '../../app/contract/wire-api.ts';
 import { CLOSED, FRAME, OPEN } from './channels.ts';
 
 function listen(channel: string, listener: (value: unknown) => void): () => void {

@@ -5,10 +5,10 @@
 
 import type { SafeStorage } from 'electron';
 import * as v from 'valibot';
-import type { Logger } from '../../base/logger.ts';
+import type { Logger } from '../../core/base/logger.ts';
 import type { Keychain } from '../../platform/secrets/keychain.ts';
 import type { FormerSecrets } from '../../platform/secrets/vault.ts';
-import type { Store } from '../../services/ports.ts';
+import type { Store } from '../../app/service/ports.ts';
 
 const VERSION = 1;
 const Document = v.object({ schema: v.literal(VERSION), secrets: v.record(v.string(), v.string()) });

@@ -3,7 +3,7 @@
  * is said by the page.
  */
 
-import type { Settings } from '../../contract/app.ts';
+import type { Settings } from '../../app/contract/app.ts';
 
 interface Texts {
   readonly undo: string;

@@ -7,8 +7,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { dialog, type BrowserWindow } from 'electron';
-import type { Logger } from '../../base/logger.ts';
-import { errorMessage } from '../../base/thrown.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
 import type { Texts } from './texts.ts';
 
 /** What is used of electron-updater, which only desktop packages bring: build/package.json. */

@@ -2,7 +2,7 @@
 
 import type { Rectangle } from 'electron';
 import * as v from 'valibot';
-import type { Store } from '../../services/ports.ts';
+import type { Store } from '../../app/service/ports.ts';
 
 const VERSION = 1;
 const whole = v.pipe(v.number(), v.integer());

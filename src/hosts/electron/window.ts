@@ -1,8 +1,8 @@
 /** The window: how a page is run in it, and where it stands. */
 
 import { BrowserWindow, nativeTheme, screen } from 'electron';
-import type { Logger } from '../../base/logger.ts';
-import type { Store } from '../../services/ports.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import type { Store } from '../../app/service/ports.ts';
 import { START_URL } from './app-scheme.ts';
 import { loadWindowPlace, saveWindowPlace } from './window-state.ts';
 

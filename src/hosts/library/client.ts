@@ -4,23 +4,23 @@
  */
 
 import { inspect } from 'node:util';
-import type { Logger } from '../../base/logger.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { AuthInfo, ZooKeeper } from '../../client/api.ts';
-import { connectZooKeeper } from '../../client/connect-zookeeper.ts';
-import { direct } from '../../contract/access.ts';
-import type { Acl } from '../../model/acl.ts';
-import { CancelledError } from '../../model/errors.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import type { CancelSignal } from '../../core/base/signal.ts';
+import type { AuthInfo, ZooKeeper } from '../../core/client/api.ts';
+import { connectZooKeeper } from '../../core/client/connect-zookeeper.ts';
+import { direct } from '../../app/contract/access.ts';
+import type { Acl } from '../../core/model/acl.ts';
+import { CancelledError } from '../../core/model/errors.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
 import { installNodeText } from '../../platform/runtime/node-text.ts';
-import { nodeWays } from '../../platform/way/node-way.ts';
-import { count } from '../../recipes/client/counter.ts';
-import { standForElection, takeLock, type Candidate } from '../../recipes/client/lock.ts';
-import type { Held, PlaceOptions } from '../../recipes/client/place.ts';
-import { openQueue, type Queue } from '../../recipes/client/queue.ts';
-import { register, type Instance, type Registration } from '../../recipes/client/registration.ts';
-import type { Parts } from '../../recipes/client/steady.ts';
+import { nodeWays } from '../../platform/routes/node-way.ts';
+import { count } from '../../core/recipes/client/counter.ts';
+import { standForElection, takeLock, type Candidate } from '../../core/recipes/client/lock.ts';
+import type { Held, PlaceOptions } from '../../core/recipes/client/place.ts';
+import { openQueue, type Queue } from '../../core/recipes/client/queue.ts';
+import { register, type Instance, type Registration } from '../../core/recipes/client/registration.ts';
+import type { Parts } from '../../core/recipes/client/steady.ts';
 
 export type {
   AuthInfo,
@@ -37,16 +37,16 @@ export type {
   Watcher,
   WithStat,
   ZooKeeper,
-} from '../../client/api.ts';
+} from '../../core/client/api.ts';
 export type { Acl, Candidate, Held, Instance, PlaceOptions, Queue, Registration };
-export type { Hold } from '../../recipes/client/place.ts';
-export type { QueueEntry } from '../../recipes/client/queue.ts';
-export { Op } from '../../client/op.ts';
-export { Perms } from '../../model/acl.ts';
-export { UnsupportedError } from '../../model/capabilities.ts';
-export type { Feature, ServerCapabilities, Support } from '../../model/capabilities.ts';
-export { CreateMode } from '../../model/create-mode.ts';
-export { AddWatchMode, EventType, KeeperState, WatcherType } from '../../model/watch.ts';
+export type { Hold } from '../../core/recipes/client/place.ts';
+export type { QueueEntry } from '../../core/recipes/client/queue.ts';
+export { Op } from '../../core/client/op.ts';
+export { Perms } from '../../core/model/acl.ts';
+export { UnsupportedError } from '../../core/model/capabilities.ts';
+export type { Feature, ServerCapabilities, Support } from '../../core/model/capabilities.ts';
+export { CreateMode } from '../../core/model/create-mode.ts';
+export { AddWatchMode, EventType, KeeperState, WatcherType } from '../../core/model/watch.ts';
 export {
   AuthFailedError,
   CancelledError,
@@ -56,7 +56,7 @@ export {
   UsageError,
   WireError,
   ZooError,
-} from '../../model/errors.ts';
+} from '../../core/model/errors.ts';
 
 /** Files of TLS: PEM, PKCS#12 or JKS; each may have a password. */
 export interface TlsOptions {

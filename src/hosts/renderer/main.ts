@@ -1,7 +1,7 @@
 /** The entry of the page. */
 
-import { openLink } from './api/open-link.ts';
-import { startView } from './start-view.ts';
+import { openLink } from '../../app/view/api/open-link.ts';
+import { startView } from '../../app/view/start-view.ts';
 
 const element = document.querySelector('#app');
 if (element !== null) {

@@ -1,9 +1,9 @@
 /** What a server prints for people and scripts: for what it waits, and where it serves. */
 
-import { QuorumPeer } from '../../ensemble/peer/quorum-peer.ts';
-import type { Membership } from '../../ensemble/replication/quorum/membership.ts';
-import type { StandaloneServer } from '../../ensemble/server.ts';
-import { harmless } from '../../model/visible-text.ts';
+import { QuorumPeer } from '../../server/peer/quorum-peer.ts';
+import type { Membership } from '../../server/replication/quorum/membership.ts';
+import type { StandaloneServer } from '../../server/server.ts';
+import { harmless } from '../../core/model/visible-text.ts';
 
 type Server = StandaloneServer | QuorumPeer;
 

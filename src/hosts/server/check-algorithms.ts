@@ -1,12 +1,12 @@
 /** Checks at startup that the runtime has the algorithms that the configuration names. */
 
-import { NO_BYTES } from '../../base/bytes.ts';
-import type { Logger } from '../../base/logger.ts';
-import { readClientPortSettings } from '../../ensemble/config/client-port-settings.ts';
-import { ConfigError } from '../../ensemble/config/config-error.ts';
-import type { QuorumTlsSettings } from '../../ensemble/config/quorum-tls-settings.ts';
-import { readSettings } from '../../ensemble/config/settings.ts';
-import type { ZooCfg } from '../../ensemble/config/zoo-cfg.ts';
+import { NO_BYTES } from '../../core/base/bytes.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { readClientPortSettings } from '../../server/config/client-port-settings.ts';
+import { ConfigError } from '../../server/config/config-error.ts';
+import type { QuorumTlsSettings } from '../../server/config/quorum-tls-settings.ts';
+import { readSettings } from '../../server/config/settings.ts';
+import type { ZooCfg } from '../../server/config/zoo-cfg.ts';
 import { RUNTIME_NAME } from '../../platform/runtime/crypto-library.ts';
 import { nodeDigests } from '../../platform/runtime/node-digests.ts';
 import { planCipherSuites } from '../../platform/tls/cipher-suites.ts';

@@ -1,7 +1,7 @@
 /** The command line of a server: `[-D name=value]... [--exit-with-parent] <zoo.cfg>`. */
 
-import { UsageError } from '../../model/errors.ts';
-import { maskUnknownOption } from '../../model/mask-credentials.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import { maskUnknownOption } from '../../core/model/mask-credentials.ts';
 
 export interface ServerCommandLine {
   readonly configFile: string;

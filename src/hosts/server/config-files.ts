@@ -6,13 +6,13 @@
 
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Logger } from '../../base/logger.ts';
-import { decodeTextFile, encodeTextFile } from '../../base/text-file.ts';
-import type { ConfigFiles } from '../../ensemble/peer/configurations.ts';
-import { formatForFile } from '../../ensemble/replication/quorum/agreed.ts';
-import { formatMembership } from '../../ensemble/replication/quorum/membership.ts';
-import type { ServerSpec } from '../../ensemble/replication/quorum/server-spec.ts';
-import { propertyValue } from '../../platform/local-ensemble/layout.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { decodeTextFile, encodeTextFile } from '../../core/base/text-file.ts';
+import type { ConfigFiles } from '../../server/peer/configurations.ts';
+import { formatForFile } from '../../server/replication/quorum/agreed.ts';
+import { formatMembership } from '../../server/replication/quorum/membership.ts';
+import type { ServerSpec } from '../../server/replication/quorum/server-spec.ts';
+import { propertyValue } from '../../features/local-ensemble/node/layout.ts';
 import { renameWithRetrySync } from '../../platform/files/rename.ts';
 
 /** Lines of zoo.cfg that the dynamic file stands for. */

@@ -2,8 +2,8 @@
 
 import { realpath } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { UsageError } from '../../model/errors.ts';
-import type { Storage } from '../../ensemble/log/storage.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import type { Storage } from '../../server/log/storage.ts';
 import { takeInstanceLock, type InstanceLock } from '../../platform/files/instance-lock.ts';
 import { makeDirectory } from '../../platform/files/make-directory.ts';
 import { nodeStorage } from '../../platform/server/node-storage.ts';

@@ -6,11 +6,11 @@
 
 import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { decodeLatin1 } from '../../base/text-file.ts';
-import type { Logger } from '../../base/logger.ts';
-import { parseProperties } from '../../ensemble/config/properties.ts';
-import type { ZooCfg } from '../../ensemble/config/zoo-cfg.ts';
-import { propertyValue } from '../../platform/local-ensemble/layout.ts';
+import { decodeLatin1 } from '../../core/base/text-file.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { parseProperties } from '../../server/config/properties.ts';
+import type { ZooCfg } from '../../server/config/zoo-cfg.ts';
+import { propertyValue } from '../../features/local-ensemble/node/layout.ts';
 
 const DATA = /^(snapshot|log)\./;
 

@@ -4,10 +4,10 @@ import { once } from 'node:events';
 import { createWriteStream } from 'node:fs';
 import { connect } from 'node:net';
 import type { Writable } from 'node:stream';
-import type { Logger } from '../../base/logger.ts';
-import { UsageError } from '../../model/errors.ts';
-import { EVENTS_VERSION, type EventSink } from '../../model/server-events.ts';
-import { fineClock } from '../../platform/lab/fine-time.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import { EVENTS_VERSION, type EventSink } from '../../core/model/server-events.ts';
+import { fineClock } from '../../platform/runtime/fine-time.ts';
 
 const WAITING_BYTES_MAX = 4 * 1024 * 1024;
 

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { arch, freemem, homedir, hostname, release, tmpdir, totalmem, type, userInfo } from 'node:os';
-import type { HostFacts } from '../../ensemble/environment.ts';
+import type { HostFacts } from '../../server/environment.ts';
 
 const MIB = 1024 * 1024;
 

@@ -1,6 +1,6 @@
 /** The entry of one embedded server process. */
 
-import { watchStandardOutput } from '../standard-output.ts';
+import { watchStandardOutput } from '../../app/node/standard-output.ts';
 import { serverMain } from './server-main.ts';
 
 const finish = watchStandardOutput();

@@ -4,15 +4,15 @@ import { lookup } from 'node:dns/promises';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeTextFile } from '../../base/text-file.ts';
-import type { Logger } from '../../base/logger.ts';
-import { errorMessage } from '../../base/thrown.ts';
-import { ConfigError } from '../../ensemble/config/config-error.ts';
-import { checkJaas } from '../../ensemble/config/jaas-file.ts';
-import { findBackslashProblems } from '../../ensemble/config/path-backslashes.ts';
-import { parseProperties } from '../../ensemble/config/properties.ts';
-import { keysWithComments, withWordOnComments } from '../../ensemble/config/trailing-comments.ts';
-import { parseZooCfg, type ZooCfg } from '../../ensemble/config/zoo-cfg.ts';
+import { decodeTextFile } from '../../core/base/text-file.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
+import { ConfigError } from '../../server/config/config-error.ts';
+import { checkJaas } from '../../server/config/jaas-file.ts';
+import { findBackslashProblems } from '../../server/config/path-backslashes.ts';
+import { parseProperties } from '../../server/config/properties.ts';
+import { keysWithComments, withWordOnComments } from '../../server/config/trailing-comments.ts';
+import { parseZooCfg, type ZooCfg } from '../../server/config/zoo-cfg.ts';
 import {
   isEnsembleKey,
   readEnsembleConfig,
@@ -21,9 +21,9 @@ import {
   withClientOfLine,
   type DynamicConfig,
   type EnsembleConfig,
-} from '../../ensemble/peer/ensemble-config.ts';
-import type { Membership } from '../../ensemble/replication/quorum/membership.ts';
-import { UsageError } from '../../model/errors.ts';
+} from '../../server/peer/ensemble-config.ts';
+import type { Membership } from '../../server/replication/quorum/membership.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import { readTextFile } from '../../platform/files/text-files.ts';
 import type { ServerCommandLine } from './command-line.ts';
 import { versionOfDynamicFile } from './config-files.ts';

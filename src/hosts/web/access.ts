@@ -10,7 +10,7 @@
  */
 
 import type { IncomingMessage } from 'node:http';
-import { ENTRY_HASH, FILES_PATH, KEY_PATH, SESSION_PATH, bearer, keyOfProtocols } from '../../contract/wire-api.ts';
+import { ENTRY_HASH, FILES_PATH, KEY_PATH, SESSION_PATH, bearer, keyOfProtocols } from '../../app/contract/wire-api.ts';
 import { newSecret, sameSecret } from './secret.ts';
 import { Tickets } from './tickets.ts';
 

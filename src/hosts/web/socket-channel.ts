@@ -6,8 +6,8 @@
  */
 
 import { WebSocket, type RawData } from 'ws';
-import { decodeFrame, encodeFrame } from '../message-pack.ts';
-import type { ViewChannel } from '../view-session.ts';
+import { decodeFrame, encodeFrame } from '../../app/node/message-pack.ts';
+import type { ViewChannel } from '../../app/node/view-session.ts';
 
 export interface ChannelLimits {
   /** Above this many unsent bytes, reading stops until they are gone. */

@@ -10,12 +10,12 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { WebSocketServer, type WebSocket } from 'ws';
-import type { Logger } from '../../base/logger.ts';
-import { FILES_PATH, SESSION_PATH, SOCKET_PATH, VIEW_FRAME_BYTES_MAX } from '../../contract/wire-api.ts';
-import { SECURITY_HEADERS } from '../security-headers.ts';
-import { listStaticFiles, type StaticFile, type StaticFiles } from '../static-files.ts';
-import { serveView, type OpenDoor } from '../view-session.ts';
-import { UsageError } from '../../model/errors.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { FILES_PATH, SESSION_PATH, SOCKET_PATH, VIEW_FRAME_BYTES_MAX } from '../../app/contract/wire-api.ts';
+import { SECURITY_HEADERS } from '../../app/node/security-headers.ts';
+import { listStaticFiles, type StaticFile, type StaticFiles } from '../../app/node/static-files.ts';
+import { serveView, type OpenDoor } from '../../app/node/view-session.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import { listenExclusively } from '../../platform/network/listen-exclusively.ts';
 import { Access } from './access.ts';
 import { FileDesk } from './file-desk.ts';

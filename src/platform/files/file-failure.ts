@@ -1,7 +1,7 @@
 /** What the system says of a file that does not do, for people. */
 
-import { errorMessage, systemCode } from '../../base/thrown.ts';
-import { UsageError, type Reason } from '../../model/errors.ts';
+import { errorMessage, systemCode } from '../../core/base/thrown.ts';
+import { UsageError, type Reason } from '../../core/model/errors.ts';
 
 const REASONS: Readonly<Record<string, string>> = {
   ENOSPC: 'the disk is full',

@@ -3,8 +3,8 @@
 import { readFile, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, sep } from 'node:path';
-import { UsageError } from '../../model/errors.ts';
-import type { HomeFolder } from '../../services/access-ports.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import type { HomeFolder } from '../../app/service/access-ports.ts';
 
 const CAUSES: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file',

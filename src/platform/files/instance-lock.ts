@@ -9,7 +9,7 @@ import { lstat, mkdir, mkdtemp, rm, symlink, unlink } from 'node:fs/promises';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve as resolvePath } from 'node:path';
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import { makeDirectory } from './make-directory.ts';
 
 export interface InstanceLock {

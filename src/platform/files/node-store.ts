@@ -6,9 +6,9 @@
 
 import { open, readFile, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { decodeTextFile } from '../../base/text-file.ts';
-import { errorMessage, systemCode } from '../../base/thrown.ts';
-import type { Store, Stored } from '../../services/ports.ts';
+import { decodeTextFile } from '../../core/base/text-file.ts';
+import { errorMessage, systemCode } from '../../core/base/thrown.ts';
+import type { Store, Stored } from '../../app/service/ports.ts';
 import { syncFolder } from './file-bytes.ts';
 import { makeDirectory } from './make-directory.ts';
 import { renameWithRetry } from './rename.ts';

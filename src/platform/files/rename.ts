@@ -3,7 +3,7 @@
 import { renameSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { systemCode } from '../../base/thrown.ts';
+import { systemCode } from '../../core/base/thrown.ts';
 
 const RETRY_DELAYS_MS = [25, 50, 75, 100, 250, 500];
 

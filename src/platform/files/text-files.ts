@@ -1,7 +1,7 @@
 /** Small text files that people write by hand: read whatever they were written in, and changed without harm to the rest. */
 
 import { readFile } from 'node:fs/promises';
-import { decodeTextFile, encodeTextFile } from '../../base/text-file.ts';
+import { decodeTextFile, encodeTextFile } from '../../core/base/text-file.ts';
 import { replaceFile } from './node-store.ts';
 
 /** The text of a whole file. @throws the system's error */

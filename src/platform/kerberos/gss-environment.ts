@@ -3,8 +3,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { UsageError } from '../../model/errors.ts';
-import type { KerberosAccess } from '../../services/access-ports.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import type { KerberosAccess } from '../../app/service/access-ports.ts';
 import { homeFolder } from '../files/home-folder.ts';
 import { keytabPrincipals } from './keytab.ts';
 

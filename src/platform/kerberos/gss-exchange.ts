@@ -1,10 +1,10 @@
 /** One login by SASL GSSAPI (RFC 4752). Must hold: it is done only after the server has proved who it is. */
 
-import { toBase64 } from '../../base/base64.ts';
-import { decodeLatin1 } from '../../base/text-file.ts';
-import type { SaslExchange, SaslStep } from '../../client/sasl.ts';
-import { readServerPrincipal } from '../../model/principal.ts';
-import type { KerberosAccess } from '../../services/access-ports.ts';
+import { toBase64 } from '../../core/base/base64.ts';
+import { decodeLatin1 } from '../../core/base/text-file.ts';
+import type { SaslExchange, SaslStep } from '../../core/client/sasl.ts';
+import { readServerPrincipal } from '../../core/model/principal.ts';
+import type { KerberosAccess } from '../../app/service/access-ports.ts';
 import { credentialsOf, pinHost } from './gss-environment.ts';
 import { gssRefusal, KDC_SILENT, missingLibrary } from './gss-failures.ts';
 import { GssProcess } from './gss-process.ts';

@@ -1,6 +1,6 @@
 /** What went wrong with a Kerberos login, and what to do. In: the words of MIT's library. Those that are not known stay. */
 
-import type { SaslStep } from '../../client/sasl.ts';
+import type { SaslStep } from '../../core/client/sasl.ts';
 
 export type Refusal = Omit<Extract<SaslStep, { kind: 'refused' }>, 'kind'>;
 

@@ -5,7 +5,7 @@
  */
 
 import type { Context } from 'kerberos';
-import { errorMessage } from '../../base/thrown.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
 import type { GssReply, GssRequest } from './gss-process.ts';
 
 type Library = typeof import('kerberos');

@@ -1,6 +1,6 @@
 /** Whose keys a keytab has (MIT's file format, version 2). The keys themselves are not looked at. */
 
-import { decodeUtf8 } from '../../base/text.ts';
+import { decodeUtf8 } from '../../core/base/text.ts';
 
 const MAGIC = 0x0502;
 

@@ -1,8 +1,8 @@
 /** Kerberos by the system's GSSAPI or SSPI, through the optional package `kerberos`. */
 
 import { join } from 'node:path';
-import { UsageError } from '../../model/errors.ts';
-import type { Kerberos, KerberosAccess, KerberosIdentity } from '../../services/access-ports.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import type { Kerberos, KerberosAccess, KerberosIdentity } from '../../app/service/access-ports.ts';
 import { credentialsOf } from './gss-environment.ts';
 import { GssExchange, type KerberosFiles } from './gss-exchange.ts';
 import { missingLibrary, NO_TICKET, TICKET_EXPIRED } from './gss-failures.ts';

@@ -1,6 +1,6 @@
 /** Accessors for the DER structures in key files. Each throws Unreadable if the expected element is missing. */
 
-import { derElements, derOid, DerTag, type DerElement } from '../../base/der.ts';
+import { derElements, derOid, DerTag, type DerElement } from '../../core/base/der.ts';
 import { Unreadable } from './contents.ts';
 
 export const createDamagedError = (): Unreadable => new Unreadable('it is cut off or damaged');

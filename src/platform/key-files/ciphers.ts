@@ -4,7 +4,7 @@
  */
 
 import { createDecipheriv, getCiphers } from 'node:crypto';
-import { concatBytes } from '../../base/bytes.ts';
+import { concatBytes } from '../../core/base/bytes.ts';
 import { decryptRc2 } from './rc2.ts';
 
 export interface Cipher {

@@ -4,8 +4,8 @@
  */
 
 import { createHash, X509Certificate, type KeyObject } from 'node:crypto';
-import { equalBytes } from '../../base/bytes.ts';
-import { derElement, derElements, derOid } from '../../base/der.ts';
+import { equalBytes } from '../../core/base/bytes.ts';
+import { derElement, derElements, derOid } from '../../core/base/der.ts';
 import { passwordBytes, Unreadable, WRONG_PASSWORD, type KeyFileContents } from './contents.ts';
 import { parsePrivateKey } from './private-key.ts';
 

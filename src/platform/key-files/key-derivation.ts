@@ -1,8 +1,8 @@
 /** The password-based key derivations that Node's crypto module does not offer. */
 
 import { hash } from 'node:crypto';
-import { concatBytes, NO_BYTES } from '../../base/bytes.ts';
-import { encodeUtf8 } from '../../base/text.ts';
+import { concatBytes, NO_BYTES } from '../../core/base/bytes.ts';
+import { encodeUtf8 } from '../../core/base/text.ts';
 import { passwordBytes } from './contents.ts';
 
 /** PBKDF1 (RFC 8018, section 5.1). */

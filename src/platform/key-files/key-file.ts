@@ -4,7 +4,7 @@
  */
 
 import { createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
-import { derElement, derElements, DerTag } from '../../base/der.ts';
+import { derElement, derElements, DerTag } from '../../core/base/der.ts';
 import { keyFromDer, Unreadable, type KeyFileContents } from './contents.ts';
 import { JKS_MAGIC, readJks } from './jks.ts';
 import { isPem, readPem, textOf } from './pem.ts';

@@ -5,7 +5,7 @@
  */
 
 import { getHashes, pbkdf2Sync, scryptSync } from 'node:crypto';
-import { DerTag, type DerElement } from '../../base/der.ts';
+import { DerTag, type DerElement } from '../../core/base/der.ts';
 import { RUNTIME_NAME } from '../runtime/crypto-library.ts';
 import { createDamagedError, getChildren, getContents, getOid, getPositiveInteger } from './asn1.ts';
 import { decrypt, findCipher, type Cipher } from './ciphers.ts';

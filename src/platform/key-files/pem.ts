@@ -5,7 +5,7 @@
 
 import { Buffer } from 'node:buffer';
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
-import { toBase64 } from '../../base/base64.ts';
+import { toBase64 } from '../../core/base/base64.ts';
 import { RUNTIME_NAME } from '../runtime/crypto-library.ts';
 import { createDamagedError } from './asn1.ts';
 import { decrypt } from './ciphers.ts';

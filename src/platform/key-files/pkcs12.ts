@@ -4,8 +4,8 @@
  */
 
 import { X509Certificate, type KeyObject } from 'node:crypto';
-import { concatBytes } from '../../base/bytes.ts';
-import { derElement, DerTag, type DerElement } from '../../base/der.ts';
+import { concatBytes } from '../../core/base/bytes.ts';
+import { derElement, DerTag, type DerElement } from '../../core/base/der.ts';
 import { getChildren, getContents, getOid } from './asn1.ts';
 import { createWrongPasswordError, Unreadable, type KeyFileContents } from './contents.ts';
 import { decryptWithPassword } from './password-encryption.ts';

@@ -1,7 +1,7 @@
 /** Reads PKCS#8 private keys. It distinguishes a wrong password, a damaged key and an unsupported algorithm. */
 
 import { createPrivateKey, type KeyObject, type PrivateKeyInput } from 'node:crypto';
-import { derElement, derElements, DerTag, type DerElement } from '../../base/der.ts';
+import { derElement, derElements, DerTag, type DerElement } from '../../core/base/der.ts';
 import { RUNTIME_NAME, USES_BORINGSSL } from '../runtime/crypto-library.ts';
 import { getChildren, getContents, getOid } from './asn1.ts';
 import { createWrongPasswordError, keyFromDer, Unreadable } from './contents.ts';

@@ -3,7 +3,7 @@
  * encrypt certificates with it. OpenSSL has it no more in what Node brings. It protects nothing, and here it does not have to.
  */
 
-import { fromHex } from '../../base/bytes.ts';
+import { fromHex } from '../../core/base/bytes.ts';
 
 /** A permutation that comes from the digits of pi (RFC 2268, section 2). */
 const PI_TABLE = fromHex(

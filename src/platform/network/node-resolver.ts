@@ -1,8 +1,8 @@
 /** Host names to addresses, as the operating system resolves them. */
 
 import { lookup } from 'node:dns/promises';
-import { errorMessage } from '../../base/thrown.ts';
-import type { Lookup, Resolver } from '../../services/ports.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
+import type { Lookup, Resolver } from '../../app/service/ports.ts';
 
 /** The system gives up by itself after a while that nobody wants to wait. */
 const GIVE_UP_MS = 10_000;

@@ -1,7 +1,7 @@
 /** Sends one HTTP POST. It does not use fetch(), because that cannot be given TLS options. Redirects are not followed. */
 
 import type { IncomingMessage } from 'node:http';
-import { concatBytes } from '../../base/bytes.ts';
+import { concatBytes } from '../../core/base/bytes.ts';
 import { TLS_ALGORITHMS } from '../runtime/crypto-library.ts';
 
 const MAX_RESPONSE_BYTES = 16_384;

@@ -5,8 +5,8 @@
 
 import { spawn } from 'node:child_process';
 import { basename } from 'node:path';
-import type { Logger } from '../../base/logger.ts';
-import { errorMessage } from '../../base/thrown.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
 
 export interface LoginPathOptions {
   readonly platform: string;

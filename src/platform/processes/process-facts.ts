@@ -5,7 +5,7 @@
 
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
-import { systemCode } from '../../base/thrown.ts';
+import { systemCode } from '../../core/base/thrown.ts';
 import { locateSystemProgram } from './windows-command.ts';
 
 export interface ProcessFacts {

@@ -3,7 +3,7 @@
 import { execFile, type ChildProcess } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { win32 } from 'node:path';
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../core/model/errors.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

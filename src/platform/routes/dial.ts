@@ -1,7 +1,7 @@
 /** The first stretch of the way to a server: a byte stream, by whatever route. What comes on top of it (TLS) is not known here. */
 
 import type { Duplex } from 'node:stream';
-import type { ServerAddress, WayFailure, WayStep } from '../../client/transport.ts';
+import type { ServerAddress, WayFailure, WayStep } from '../../core/client/transport.ts';
 
 /** Why a stream ended, where more is known than the system's error. */
 export class DialError extends Error {

@@ -4,9 +4,9 @@
  * Must hold: no server is looked at more often than once in a while, however often connections end.
  */
 
-import { fromHex } from '../../base/bytes.ts';
-import { encodeUtf8 } from '../../base/text.ts';
-import type { ServerAddress, Transport, WayFailure } from '../../client/transport.ts';
+import { fromHex } from '../../core/base/bytes.ts';
+import { encodeUtf8 } from '../../core/base/text.ts';
+import type { ServerAddress, Transport, WayFailure } from '../../core/client/transport.ts';
 import { nodeClock } from '../runtime/node-clock.ts';
 import type { Dial } from './dial.ts';
 import { streamTransport } from './stream-transport.ts';

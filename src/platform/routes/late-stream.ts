@@ -1,7 +1,7 @@
 /** A stream that is handed out before there is anything behind it, as a dial has to (dial.ts). */
 
 import { Duplex } from 'node:stream';
-import { invariant } from '../../base/invariant.ts';
+import { invariant } from '../../core/base/invariant.ts';
 
 /** Destroying it gives up what is being opened, and ends what is open. */
 export class LateStream extends Duplex {

@@ -1,6 +1,6 @@
 /** A dial that knows where some servers are: the addresses that a person has given for their names. */
 
-import { placeOf, type KnownPlace } from '../../model/server-names.ts';
+import { placeOf, type KnownPlace } from '../../core/model/server-names.ts';
 import type { Dial } from './dial.ts';
 
 export function mappedDial(dial: Dial, addresses: readonly KnownPlace[]): Dial {

@@ -4,9 +4,9 @@
  */
 
 import type { Duplex } from 'node:stream';
-import type { Random } from '../../base/random.ts';
-import type { Transport } from '../../client/transport.ts';
-import type { Way, WaySettings } from '../../services/ports.ts';
+import type { Random } from '../../core/base/random.ts';
+import type { Transport } from '../../core/client/transport.ts';
+import type { Way, WaySettings } from '../../app/service/ports.ts';
 import { DialError, type Dial, type DialRoute } from './dial.ts';
 import { explainingTransport, isHttp, isTlsRecord, Looks, SPEAKS_HTTP, type Explained } from './first-words.ts';
 import { kubectlRoute } from './kubernetes/kubectl-route.ts';

@@ -3,7 +3,7 @@
  * comes once.
  */
 
-import type { Connection, ConnectionEvents, ServerAddress, Transport, WayFailure } from '../../client/transport.ts';
+import type { Connection, ConnectionEvents, ServerAddress, Transport, WayFailure } from '../../core/client/transport.ts';
 import { socketReason } from '../network/socket-reason.ts';
 import { DialError, type Dial } from './dial.ts';
 

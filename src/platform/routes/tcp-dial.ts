@@ -2,8 +2,8 @@
 
 import { lookup as systemLookup, type LookupAddress, type LookupAllOptions } from 'node:dns';
 import { connect, type LookupFunction, type OnReadOpts } from 'node:net';
-import { shuffled, type Random } from '../../base/random.ts';
-import type { WayStep } from '../../client/transport.ts';
+import { shuffled, type Random } from '../../core/base/random.ts';
+import type { WayStep } from '../../core/client/transport.ts';
 import type { Dial } from './dial.ts';
 
 export interface TcpOptions {

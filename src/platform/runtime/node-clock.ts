@@ -1,6 +1,6 @@
 /** Node's clocks and timers. */
 
-import type { Clock } from '../../base/clock.ts';
+import type { Clock } from '../../core/base/clock.ts';
 
 /** Node fires a timer above this at once. */
 const TIMER_MS_MAX = 0x7fff_ffff;

@@ -1,8 +1,8 @@
 /** Message digests by Node's crypto, under Java's names. */
 
 import { createHash, getHashes } from 'node:crypto';
-import type { MessageDigests } from '../../base/message-digests.ts';
-import { computeSha3 } from '../../base/sha3.ts';
+import type { MessageDigests } from '../../core/base/message-digests.ts';
+import { computeSha3 } from '../../core/base/sha3.ts';
 
 /** Node's name for Java's: SHA, SHA1, SHA-1, SHA-256, SHA-512/256, SHA3-256, MD5. */
 function nodeName(algorithm: string): string {

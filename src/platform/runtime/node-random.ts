@@ -1,7 +1,7 @@
 /** Chance from the system's cryptographic source, drawn in blocks: one call for each number would be slow. */
 
 import { randomFillSync } from 'node:crypto';
-import type { Random } from '../../base/random.ts';
+import type { Random } from '../../core/base/random.ts';
 
 const BLOCK = new Uint32Array(256);
 let next = BLOCK.length;

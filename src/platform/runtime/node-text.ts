@@ -1,6 +1,6 @@
 /** Node's UTF-8 routines for long text; they give what the pure ones in base/text.ts give (tested). */
 
-import { useTextRoutines, type TextRoutines } from '../../base/text.ts';
+import { useTextRoutines, type TextRoutines } from '../../core/base/text.ts';
 
 /** A byte order mark is a character like any other: Java keeps it. */
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });

@@ -4,8 +4,8 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { errorMessage } from '../../base/thrown.ts';
-import { UsageError } from '../../model/errors.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
+import { UsageError } from '../../core/model/errors.ts';
 
 export interface Keychain {
   readonly by: 'keychain' | 'desktop';

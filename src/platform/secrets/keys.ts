@@ -4,9 +4,9 @@
  */
 
 import { Buffer } from 'node:buffer';
-import type { Logger } from '../../base/logger.ts';
-import { errorMessage } from '../../base/thrown.ts';
-import { UsageError } from '../../model/errors.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import type { Keychain } from './keychain.ts';
 import { lockKey, newKey, unlockKey, type PassphraseLock, type ScryptCost } from './sealing.ts';
 import type { KeyPlace } from './secrets-file.ts';

@@ -1,6 +1,6 @@
 /** Secrets that end with the process. */
 
-import type { SecretStore } from '../../services/ports.ts';
+import type { SecretStore } from '../../app/service/ports.ts';
 
 /** Keeps secrets in memory only, whatever the machine has. */
 export function memorySecrets(): SecretStore {

@@ -8,8 +8,8 @@
 import { randomBytes } from 'node:crypto';
 import { copyFile, link, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorMessage, systemCode } from '../../base/thrown.ts';
-import { UsageError } from '../../model/errors.ts';
+import { errorMessage, systemCode } from '../../core/base/thrown.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import { replaceFile } from '../files/node-store.ts';
 import { renameWithRetry } from '../files/rename.ts';
 import { syncFolder } from '../files/file-bytes.ts';

@@ -4,10 +4,10 @@
  * keychain and without a decision of the person, secrets stay in memory.
  */
 
-import { Emitter } from '../../base/emitter.ts';
-import type { Logger } from '../../base/logger.ts';
-import { UsageError } from '../../model/errors.ts';
-import type { SecretKeeping, SecretsState, SecretStore, SecretsWish } from '../../services/ports.ts';
+import { Emitter } from '../../core/base/emitter.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import type { SecretKeeping, SecretsState, SecretStore, SecretsWish } from '../../app/service/ports.ts';
 import type { Keychain } from './keychain.ts';
 import { addressOf, Keys } from './keys.ts';
 import { SCRYPT_COST, seal, unseal, type ScryptCost } from './sealing.ts';

@@ -5,8 +5,8 @@
 
 import { closeSync, existsSync, fstatSync, openSync, renameSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Logger } from '../../base/logger.ts';
-import type { AuditSink } from '../../ensemble/audit-trail.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import type { AuditSink } from '../../server/audit-trail.ts';
 
 const NAME = 'zookeeper_audit.log';
 const FILE_BYTES_MAX = 10 * 1024 * 1024;

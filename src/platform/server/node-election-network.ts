@@ -4,7 +4,7 @@
  */
 
 import { createServer, type Server, type Socket } from 'node:net';
-import type { NetworkEffect, NetworkInput } from '../../ensemble/replication/election/network.ts';
+import type { NetworkEffect, NetworkInput } from '../../server/replication/election/network.ts';
 import { listenExclusively } from '../network/listen-exclusively.ts';
 import { ListenError } from './node-listener.ts';
 import { callPeer } from './peer-socket.ts';

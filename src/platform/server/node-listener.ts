@@ -4,7 +4,7 @@
  */
 
 import { createServer, type AddressInfo, type Socket } from 'node:net';
-import { errorMessage } from '../../base/thrown.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
 import type {
   ClientSocket,
   Listen,
@@ -13,7 +13,7 @@ import type {
   SocketHandler,
   TlsListening,
   TlsPeer,
-} from '../../ensemble/clients/listener.ts';
+} from '../../server/clients/listener.ts';
 import { listenExclusively } from '../network/listen-exclusively.ts';
 import { withoutV4Prefix } from '../network/socket-address.ts';
 import { watchStores } from '../tls/store-watch.ts';

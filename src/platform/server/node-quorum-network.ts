@@ -1,7 +1,7 @@
 /** The ports between the members of an ensemble, on Node's TCP sockets, in the clear or over TLS. */
 
 import type { Socket } from 'node:net';
-import type { QuorumNetwork } from '../../ensemble/peer/quorum-network.ts';
+import type { QuorumNetwork } from '../../server/peer/quorum-network.ts';
 import { NodeElectionNetwork } from './node-election-network.ts';
 import { carrySocket, listenWith } from './node-listener.ts';
 import { callPeer } from './peer-socket.ts';

@@ -6,8 +6,8 @@
 import { constants, writeSync } from 'node:fs';
 import { access, open, readdir, readFile, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { UsageError } from '../../model/errors.ts';
-import type { Storage, StorageFile } from '../../ensemble/log/storage.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import type { Storage, StorageFile } from '../../server/log/storage.ts';
 import { makeDirectory } from '../files/make-directory.ts';
 import { writeAt } from '../files/file-bytes.ts';
 import { renameWithRetry } from '../files/rename.ts';

@@ -1,8 +1,8 @@
 /** Connections that this server opens to other members of its ensemble, in the clear or over TLS. */
 
 import { connect, type Socket } from 'node:net';
-import type { Endpoint } from '../../ensemble/replication/quorum/server-spec.ts';
-import { socksConnect } from '../lab/socks.ts';
+import type { Endpoint } from '../../server/replication/quorum/server-spec.ts';
+import { socksConnect } from '../../features/lab/node/socks.ts';
 import { socketReason } from '../network/socket-reason.ts';
 import type { QuorumTls } from '../tls/quorum-tls.ts';
 

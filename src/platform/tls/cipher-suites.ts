@@ -1,9 +1,9 @@
 /** Applies `ssl.ciphersuites` as Java does, as far as the runtime allows, and reports what it cannot apply. */
 
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
-import type { TlsVersion } from '../../ensemble/config/tls-names.ts';
-import type { PortTls } from '../../ensemble/config/tls-settings.ts';
-import { UsageError } from '../../model/errors.ts';
+import type { TlsVersion } from '../../server/config/tls-names.ts';
+import type { PortTls } from '../../server/config/tls-settings.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import { RUNTIME_NAME, USES_BORINGSSL } from '../runtime/crypto-library.ts';
 
 const TLS_13_SUITES = ['TLS_AES_128_GCM_SHA256', 'TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256'];

@@ -6,15 +6,15 @@
 
 import type { Socket } from 'node:net';
 import { connect, type SecureContextOptions, type TLSSocket } from 'node:tls';
-import type { Logger } from '../../base/logger.ts';
-import { errorMessage } from '../../base/thrown.ts';
-import type { QuorumTlsSettings } from '../../ensemble/config/quorum-tls-settings.ts';
-import type { Endpoint } from '../../ensemble/replication/quorum/server-spec.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
+import type { QuorumTlsSettings } from '../../server/config/quorum-tls-settings.ts';
+import type { Endpoint } from '../../server/replication/quorum/server-spec.ts';
 import { getTlsReason } from '../runtime/crypto-library.ts';
 import { nodeClock } from '../runtime/node-clock.ts';
 import { socketReason } from '../network/socket-reason.ts';
 import { hostProblem } from './host-check.ts';
-import { RepeatedLines } from '../../base/repeated-lines.ts';
+import { RepeatedLines } from '../../core/base/repeated-lines.ts';
 import { watchStores } from './store-watch.ts';
 import { loadSecureOptions } from './stores.ts';
 import { tlsDoor, type TlsDoor } from './tls-door.ts';

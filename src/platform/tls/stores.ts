@@ -3,8 +3,8 @@
 import { readFile } from 'node:fs/promises';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { constants } from 'node:crypto';
-import { UsageError } from '../../model/errors.ts';
-import type { StoreSettings, TlsSettings } from '../../ensemble/config/tls-settings.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import type { StoreSettings, TlsSettings } from '../../server/config/tls-settings.ts';
 import { readTextFile } from '../files/text-files.ts';
 import { Unreadable, type KeyFileContents } from '../key-files/contents.ts';
 import { identityOf, readKeyFile } from '../key-files/key-file.ts';

@@ -5,7 +5,7 @@
 
 import type { Socket } from 'node:net';
 import { createServer, type SecureContextOptions, type TLSSocket } from 'node:tls';
-import type { TlsListening, TlsPeer } from '../../ensemble/clients/listener.ts';
+import type { TlsListening, TlsPeer } from '../../server/clients/listener.ts';
 import { withoutV4Prefix } from '../network/socket-address.ts';
 import { socketReason } from '../network/socket-reason.ts';
 import { getTlsReason } from '../runtime/crypto-library.ts';

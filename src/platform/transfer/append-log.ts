@@ -5,8 +5,8 @@
 
 import { open, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { systemCode } from '../../base/thrown.ts';
-import type { AppendLog } from '../../transfer/ports.ts';
+import { systemCode } from '../../core/base/thrown.ts';
+import type { AppendLog } from '../../core/transfer/ports.ts';
 import { makeDirectory } from '../files/make-directory.ts';
 import { replaceFile } from '../files/node-store.ts';
 import { chunksOf, readAt, syncFolder, writeAt } from '../files/file-bytes.ts';

@@ -1,8 +1,8 @@
 /** What stands in the file of an unfinished export, as it is or packed: to be read, cut back and added to. */
 
 import type { FileHandle } from 'node:fs/promises';
-import { concatBytes } from '../../base/bytes.ts';
-import type { ExportCompression } from '../../transfer/ports.ts';
+import { concatBytes } from '../../core/base/bytes.ts';
+import type { ExportCompression } from '../../core/transfer/ports.ts';
 import { chunksOf, readAt } from '../files/file-bytes.ts';
 import { gzipMembers } from './gzip-members.ts';
 import { membersOf, packMember, unpackMember, type MemberFormat } from './packed-members.ts';

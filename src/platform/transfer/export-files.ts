@@ -2,8 +2,8 @@
 
 import { readdir, stat } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
-import { systemCode } from '../../base/thrown.ts';
-import type { ExportFiles } from '../../services/ports.ts';
+import { systemCode } from '../../core/base/thrown.ts';
+import type { ExportFiles } from '../../app/service/ports.ts';
 import { fileExportInput } from './export-input.ts';
 import { fileExportOutput } from './export-output.ts';
 import { fileFailure } from '../files/file-failure.ts';

@@ -3,10 +3,10 @@
 import type { FileHandle } from 'node:fs/promises';
 import { Readable, type Transform } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { bytesBehind } from '../../base/bytes.ts';
-import { systemCode } from '../../base/thrown.ts';
-import { UsageError } from '../../model/errors.ts';
-import type { ExportInput } from '../../transfer/ports.ts';
+import { bytesBehind } from '../../core/base/bytes.ts';
+import { systemCode } from '../../core/base/thrown.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import type { ExportInput } from '../../core/transfer/ports.ts';
 import { CHUNK_BYTES, chunksOf, readAt } from '../files/file-bytes.ts';
 import { fileFailure } from '../files/file-failure.ts';
 import { gzipMembers } from './gzip-members.ts';

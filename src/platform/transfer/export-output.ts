@@ -7,9 +7,9 @@
 
 import { link, open, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { systemCode } from '../../base/thrown.ts';
-import { UsageError } from '../../model/errors.ts';
-import type { ExportCompression, ExportOutput } from '../../transfer/ports.ts';
+import { systemCode } from '../../core/base/thrown.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import type { ExportCompression, ExportOutput } from '../../core/transfer/ports.ts';
 import { makeDirectory } from '../files/make-directory.ts';
 import { renameWithRetry } from '../files/rename.ts';
 import { bodyOf, type Body } from './bodies.ts';

@@ -2,9 +2,9 @@
 
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { systemCode } from '../../base/thrown.ts';
-import { UsageError } from '../../model/errors.ts';
-import type { LogFolder } from '../../services/ports.ts';
+import { systemCode } from '../../core/base/thrown.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import type { LogFolder } from '../../app/service/ports.ts';
 import { fileAppendLog } from './append-log.ts';
 import { fileFailure } from '../files/file-failure.ts';
 

@@ -7,8 +7,8 @@
 import { open, readFile, readlink, realpath, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { Stats } from 'node:fs';
-import { systemCode } from '../../base/thrown.ts';
-import { UsageError } from '../../model/errors.ts';
+import { systemCode } from '../../core/base/thrown.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import { findWindowsNameProblem } from '../files/windows-names.ts';
 
 /** As many links one behind the other as Linux follows. */

@@ -3,7 +3,7 @@
 import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
-import type { Base64, TransferTools } from '../../transfer/ports.ts';
+import type { Base64, TransferTools } from '../../core/transfer/ports.ts';
 
 const base64: Base64 = {
   encode: (bytes) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64'),

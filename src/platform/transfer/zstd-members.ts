@@ -6,7 +6,7 @@
 import { promisify } from 'node:util';
 import * as zlib from 'node:zlib';
 import type { Transform } from 'node:stream';
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import { headerBytes, type MemberFormat } from './packed-members.ts';
 
 interface NodeZstd {

@@ -1,7 +1,7 @@
 /** The four-letter words (FourLetterCommands, CommandExecutor): which may be asked, and what each answers. */
 
-import { NO_BYTES } from '../../base/bytes.ts';
-import { JuteReader } from '../../wire/jute/jute-reader.ts';
+import { NO_BYTES } from '../../core/base/bytes.ts';
+import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
 import type { AskedWord } from '../processors/admission.ts';
 import type { AdminView } from './admin-view.ts';
 import { cons, crst, dump, srst } from './connection-words.ts';

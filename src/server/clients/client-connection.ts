@@ -3,12 +3,12 @@
  * do or the client does not read (ServerCnxn, ZooKeeperServer.shouldThrottle).
  */
 
-import type { Id } from '../../model/acl.ts';
+import type { Id } from '../../core/model/acl.ts';
 import type { ClientSocket, SocketHandler } from './listener.ts';
 import { Admission, type Admitted } from '../processors/admission.ts';
 import { ConnectionStats } from '../processors/stats.ts';
 import { certificateOwner } from '../processors/auth/x509/principal-name.ts';
-import type { DigestMd5Exchange } from '../../wire/sasl/digest-md5-server.ts';
+import type { DigestMd5Exchange } from '../../core/wire/sasl/digest-md5-server.ts';
 import type { ConnectionKey } from '../watches/watch-managers.ts';
 
 /** Above this many unsent bytes no further request of the connection is taken. */

@@ -1,7 +1,7 @@
 /** The ports for clients: in the clear, for TLS, or one for both (QuorumPeerConfig, NettyServerCnxnFactory). */
 
-import type { Clock } from '../../base/clock.ts';
-import type { Logger } from '../../base/logger.ts';
+import type { Clock } from '../../core/base/clock.ts';
+import type { Logger } from '../../core/base/logger.ts';
 import { readClientPortSettings, type ClientPortSettings } from '../config/client-port-settings.ts';
 import type { ZooCfg } from '../config/zoo-cfg.ts';
 import type { ClientConnections } from './client-connections.ts';

@@ -3,18 +3,18 @@
  * stages answer goes back to the connection that asked.
  */
 
-import { encodeUtf8 } from '../../base/text.ts';
-import type { Clock } from '../../base/clock.ts';
-import type { Logger } from '../../base/logger.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { formatId } from '../../model/zxid.ts';
-import { encodeFrame, part } from '../../wire/framing.ts';
-import { encode } from '../../wire/jute/encode.ts';
-import { int } from '../../wire/jute/codec.ts';
-import { SaslToken } from '../../wire/operations/session.ts';
-import { ConnectResponse, type ConnectRequest } from '../../wire/records/connect.ts';
-import { ReplyHeader, type AuthPacket } from '../../wire/records/headers.ts';
-import { operationLabel } from '../../wire/operations.ts';
+import { encodeUtf8 } from '../../core/base/text.ts';
+import type { Clock } from '../../core/base/clock.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { ErrorCode } from '../../core/model/error-code.ts';
+import { formatId } from '../../core/model/zxid.ts';
+import { encodeFrame, part } from '../../core/wire/framing.ts';
+import { encode } from '../../core/wire/jute/encode.ts';
+import { int } from '../../core/wire/jute/codec.ts';
+import { SaslToken } from '../../core/wire/operations/session.ts';
+import { ConnectResponse, type ConnectRequest } from '../../core/wire/records/connect.ts';
+import { ReplyHeader, type AuthPacket } from '../../core/wire/records/headers.ts';
+import { operationLabel } from '../../core/wire/operations.ts';
 import type { ClientConnection } from './client-connection.ts';
 import type { ClientConnections } from './client-connections.ts';
 import type { ClientTap } from './client-tap.ts';

@@ -1,12 +1,12 @@
 /** Events of a server's own clients. Pings are left out, and of a request's body only the path is read. */
 
-import { errorName } from '../../model/error-code.ts';
-import { WireError } from '../../model/errors.ts';
-import type { Change, EventSink } from '../../model/server-events.ts';
-import { eventName, type EventType } from '../../model/watch.ts';
-import { formatId } from '../../model/zxid.ts';
-import { JuteReader } from '../../wire/jute/jute-reader.ts';
-import { Op, operationName } from '../../wire/operations.ts';
+import { errorName } from '../../core/model/error-code.ts';
+import { WireError } from '../../core/model/errors.ts';
+import type { Change, EventSink } from '../../core/model/server-events.ts';
+import { eventName, type EventType } from '../../core/model/watch.ts';
+import { formatId } from '../../core/model/zxid.ts';
+import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
+import { Op, operationName } from '../../core/wire/operations.ts';
 import { needsCommit, type Request } from '../processors/request.ts';
 
 function pathOf(body: Uint8Array): { readonly path?: string } {

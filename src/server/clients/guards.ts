@@ -1,7 +1,7 @@
 /** Whom a server turns away before it does anything for them: the unproved, the too many, the too large. */
 
-import type { Random } from '../../base/random.ts';
-import type { Id } from '../../model/acl.ts';
+import type { Random } from '../../core/base/random.ts';
+import type { Id } from '../../core/model/acl.ts';
 import type { SecuritySettings } from '../config/security-settings.ts';
 import type { ThrottleSettings } from '../config/throttle-settings.ts';
 import { ConnectionThrottle } from '../processors/throttle/connection-throttle.ts';

@@ -4,9 +4,9 @@
  * than anybody else.
  */
 
-import type { Clock } from '../../base/clock.ts';
-import type { Logger } from '../../base/logger.ts';
-import { RepeatedLines } from '../../base/repeated-lines.ts';
+import type { Clock } from '../../core/base/clock.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { RepeatedLines } from '../../core/base/repeated-lines.ts';
 import type { ClientConnections } from './client-connections.ts';
 import type { HandshakeGate } from './listener.ts';
 import type { ServerStats } from '../processors/stats.ts';

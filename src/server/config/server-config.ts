@@ -3,7 +3,7 @@
  * server cannot do, is refused here and nowhere later. In: zoo.cfg as parsed. Out: typed values.
  */
 
-import type { Logger } from '../../base/logger.ts';
+import type { Logger } from '../../core/base/logger.ts';
 import { readAdminSettings, type AdminSettings } from './admin-settings.ts';
 import { readClientPortSettings, type ClientPortSettings } from './client-port-settings.ts';
 import { leftOutProperties, refuseMissingParts, unknownProperties } from './known-keys.ts';

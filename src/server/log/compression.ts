@@ -3,9 +3,9 @@
  * streams of chunks, of which only a few are held at a time.
  */
 
-import { InvariantError } from '../../base/invariant.ts';
-import { errorMessage } from '../../base/thrown.ts';
-import { WireError, ZooError } from '../../model/errors.ts';
+import { InvariantError } from '../../core/base/invariant.ts';
+import { errorMessage } from '../../core/base/thrown.ts';
+import { WireError, ZooError } from '../../core/model/errors.ts';
 import { compressionOf } from './file-names.ts';
 import { snappyStream, snappyUnstream } from './snappy-stream.ts';
 import { StorageError } from './storage-error.ts';

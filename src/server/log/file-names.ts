@@ -1,6 +1,6 @@
 /** Names in a data directory: `log.<zxid>` and `snapshot.<zxid>`, in hex (Apache's persistence/Util). */
 
-import { formatId } from '../../model/zxid.ts';
+import { formatId } from '../../core/model/zxid.ts';
 
 const LOG = 'log';
 const SNAPSHOT = 'snapshot';

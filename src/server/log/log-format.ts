@@ -3,9 +3,9 @@
  * length, the transaction, and 0x42; then zeros, for room made ahead.
  */
 
-import { adler32 } from '../../base/checksum.ts';
-import { counterOf, epochOf, formatId } from '../../model/zxid.ts';
-import { WireError } from '../../model/errors.ts';
+import { adler32 } from '../../core/base/checksum.ts';
+import { counterOf, epochOf, formatId } from '../../core/model/zxid.ts';
+import { WireError } from '../../core/model/errors.ts';
 import { decodeTransaction } from '../txn/transaction-codec.ts';
 import type { Transaction } from '../txn/transaction.ts';
 import { examineTail } from './log-tail.ts';

@@ -3,7 +3,7 @@
  * memory. In: a storage and a name. Out: entries, and how the file ends.
  */
 
-import { concatBytes } from '../../base/bytes.ts';
+import { concatBytes } from '../../core/base/bytes.ts';
 import {
   beginsAsLog,
   damageAt,

@@ -6,8 +6,8 @@
  * of the last any of its sectors: those that never reached the disk read as zeros.
  */
 
-import { viewOf } from '../../base/bytes.ts';
-import { adler32 } from '../../base/checksum.ts';
+import { viewOf } from '../../core/base/bytes.ts';
+import { adler32 } from '../../core/base/checksum.ts';
 
 /** Disks write a sector whole or not at all. */
 export const SECTOR_BYTES = 512;

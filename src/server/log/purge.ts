@@ -3,7 +3,7 @@
  * kept can still be brought forward to the end.
  */
 
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import type { Storage } from './storage.ts';
 import { compressionOf, logsCovering, logsOf, snapshotsOf, type NamedFile } from './file-names.ts';
 import { endsAsSnapshot, SNAPSHOT_BYTES_MIN } from './snapshot-format.ts';

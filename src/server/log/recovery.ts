@@ -4,8 +4,8 @@
  * never a state with something silently left out.
  */
 
-import { silentLogger, type Logger } from '../../base/logger.ts';
-import { formatId } from '../../model/zxid.ts';
+import { silentLogger, type Logger } from '../../core/base/logger.ts';
+import { formatId } from '../../core/model/zxid.ts';
 import type { Storage } from './storage.ts';
 import type { SnapshotTarget } from '../txn/snapshot-content.ts';
 import { compressionOf, logsCovering, logsOf, snapshotsOf, type NamedFile } from './file-names.ts';

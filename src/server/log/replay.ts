@@ -1,6 +1,6 @@
 /** Hands the transactions of one log after another to a state: each once, in order, and none left out. */
 
-import { formatId } from '../../model/zxid.ts';
+import { formatId } from '../../core/model/zxid.ts';
 import type { SnapshotTarget } from '../txn/snapshot-content.ts';
 import { corrupt, follows, gap, type Damage, type LogEntry } from './log-format.ts';
 import { BATCH_TXNS_MAX } from './log-tail.ts';

@@ -3,8 +3,8 @@
  * magic, two version numbers, then blocks after their lengths. It is not the framing format of google/snappy.
  */
 
-import { concatBytes, NO_BYTES } from '../../base/bytes.ts';
-import { snappyPack, snappyUnpack, SnappyError } from '../../base/snappy.ts';
+import { concatBytes, NO_BYTES } from '../../core/base/bytes.ts';
+import { snappyPack, snappyUnpack, SnappyError } from '../../core/base/snappy.ts';
 import type { Chunks } from './stream-codec.ts';
 
 /** 0x82 "SNAPPY" 0, version 1, readable by version 1. */

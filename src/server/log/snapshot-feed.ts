@@ -3,10 +3,10 @@
  * everything that was read.
  */
 
-import { adler32 } from '../../base/checksum.ts';
-import { concatBytes, NO_BYTES } from '../../base/bytes.ts';
-import { WireError } from '../../model/errors.ts';
-import { JuteReader, TruncatedError } from '../../wire/jute/jute-reader.ts';
+import { adler32 } from '../../core/base/checksum.ts';
+import { concatBytes, NO_BYTES } from '../../core/base/bytes.ts';
+import { WireError } from '../../core/model/errors.ts';
+import { JuteReader, TruncatedError } from '../../core/wire/jute/jute-reader.ts';
 import type { Chunks } from './stream-codec.ts';
 
 /** The value is not all there yet: ask again after `more`. */

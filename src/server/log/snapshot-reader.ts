@@ -4,11 +4,11 @@
  * is wrong. The seals come at the end, so a state that was filled from a broken file must be thrown away.
  */
 
-import { NO_BYTES } from '../../base/bytes.ts';
-import { WireError } from '../../model/errors.ts';
-import { vector } from '../../wire/jute/codec.ts';
-import type { JuteReader } from '../../wire/jute/jute-reader.ts';
-import { AclRecord } from '../../wire/records/shared.ts';
+import { NO_BYTES } from '../../core/base/bytes.ts';
+import { WireError } from '../../core/model/errors.ts';
+import { vector } from '../../core/wire/jute/codec.ts';
+import type { JuteReader } from '../../core/wire/jute/jute-reader.ts';
+import { AclRecord } from '../../core/wire/records/shared.ts';
 import type {
   SnapshotAcl,
   SnapshotNode,

@@ -3,11 +3,11 @@
  * SnapshotSource. Out: chunks, between which the state may go on changing.
  */
 
-import { adler32 } from '../../base/checksum.ts';
-import { InvariantError } from '../../base/invariant.ts';
-import { ustring, vector } from '../../wire/jute/codec.ts';
-import { JuteWriter } from '../../wire/jute/jute-writer.ts';
-import { AclRecord } from '../../wire/records/shared.ts';
+import { adler32 } from '../../core/base/checksum.ts';
+import { InvariantError } from '../../core/base/invariant.ts';
+import { ustring, vector } from '../../core/wire/jute/codec.ts';
+import { JuteWriter } from '../../core/wire/jute/jute-writer.ts';
+import { AclRecord } from '../../core/wire/records/shared.ts';
 import type { Compression, SnapshotCodecs } from './compression.ts';
 import type { Storage } from './storage.ts';
 import { StorageError } from './storage-error.ts';

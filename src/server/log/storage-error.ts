@@ -1,6 +1,6 @@
 /** What can be wrong with a data directory: each says which file, where in it, and what a person can do. */
 
-import { ZooError } from '../../model/errors.ts';
+import { ZooError } from '../../core/model/errors.ts';
 
 export type StorageProblem =
   /** A log entry that is not what was written. */

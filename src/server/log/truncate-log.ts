@@ -4,7 +4,7 @@
  * much go first, then the logs from the newest on.
  */
 
-import { counterOf } from '../../model/zxid.ts';
+import { counterOf } from '../../core/model/zxid.ts';
 import { follows, LOG_HEADER_BYTES } from './log-format.ts';
 import type { SnapshotCodecs } from './compression.ts';
 import { logsCovering, logsOf, snapshotsOf, type NamedFile } from './file-names.ts';

@@ -4,8 +4,8 @@
  * after a failed write nothing is ever said to be durable again.
  */
 
-import { invariant } from '../../base/invariant.ts';
-import { formatId } from '../../model/zxid.ts';
+import { invariant } from '../../core/base/invariant.ts';
+import { formatId } from '../../core/model/zxid.ts';
 import type { Storage, StorageFile } from './storage.ts';
 import { logName } from './file-names.ts';
 import { LogBatch } from './log-batch.ts';

@@ -1,6 +1,6 @@
 /** The logs' directory of a member: before a log is begun with another epoch's transaction, that epoch is announced. */
 
-import { epochOf } from '../../model/zxid.ts';
+import { epochOf } from '../../core/model/zxid.ts';
 import { logsOf } from '../log/file-names.ts';
 import type { Storage } from '../log/storage.ts';
 

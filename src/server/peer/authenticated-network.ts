@@ -3,9 +3,9 @@
  * (Learner.connectToLeader, LearnerHandler). Must hold: who proves nothing in time is sent away.
  */
 
-import type { CancelTimer, Clock } from '../../base/clock.ts';
-import type { Logger } from '../../base/logger.ts';
-import { RepeatedLines } from '../../base/repeated-lines.ts';
+import type { CancelTimer, Clock } from '../../core/base/clock.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { RepeatedLines } from '../../core/base/repeated-lines.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
 import type { QuorumNetwork } from './quorum-network.ts';
 import type { AuthEnd, AuthExchange, AuthProgress, PeerAuth } from '../replication/quorum/peer-auth.ts';

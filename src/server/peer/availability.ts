@@ -3,7 +3,7 @@
  * Follower.followLeader). In: what becomes of the member, in order. Out: figures of `mntr`.
  */
 
-import type { Clock } from '../../base/clock.ts';
+import type { Clock } from '../../core/base/clock.ts';
 import type { ServerStats } from '../processors/stats.ts';
 
 export class Availability {

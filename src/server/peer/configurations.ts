@@ -3,10 +3,10 @@
  * processReconfig). In: what the leader proposes, commits and tells. Out: what has to be done about it.
  */
 
-import type { Logger } from '../../base/logger.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError } from '../../model/errors.ts';
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import { ErrorCode } from '../../core/model/error-code.ts';
+import { KeeperError } from '../../core/model/errors.ts';
+import { decodeUtf8, encodeUtf8 } from '../../core/base/text.ts';
 import { ConfigError } from '../config/config-error.ts';
 import type { Reconfigure } from '../processors/prepare/prepare-context.ts';
 import type { Memberships } from '../replication/election/memberships.ts';

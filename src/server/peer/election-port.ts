@@ -1,7 +1,7 @@
 /** The port for elections, which another process may still hold for a moment (QuorumCnxManager.Listener). */
 
-import type { Clock } from '../../base/clock.ts';
-import type { Logger } from '../../base/logger.ts';
+import type { Clock } from '../../core/base/clock.ts';
+import type { Logger } from '../../core/base/logger.ts';
 import type { ElectionNetwork } from './quorum-network.ts';
 
 export interface ElectionPort {

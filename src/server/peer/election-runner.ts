@@ -1,6 +1,6 @@
 /** Connects the election state machine (`ElectionPeer`) to the election port and the clock, and reports its results. */
 
-import type { CancelTimer } from '../../base/clock.ts';
+import type { CancelTimer } from '../../core/base/clock.ts';
 import type { PeerConfig } from '../config/server-config.ts';
 import type { Outcome } from '../replication/election/election-effects.ts';
 import { ElectionPeer, type ElectionInput } from '../replication/election/election-peer.ts';

@@ -3,8 +3,8 @@
  * the one whose leader's history it has. Decimal texts without a line end, each written whole or not at all.
  */
 
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
-import { epochOf } from '../../model/zxid.ts';
+import { decodeUtf8, encodeUtf8 } from '../../core/base/text.ts';
+import { epochOf } from '../../core/model/zxid.ts';
 import { StorageError } from '../log/storage-error.ts';
 import type { Storage } from '../log/storage.ts';
 

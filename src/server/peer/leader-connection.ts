@@ -3,9 +3,9 @@
  * out when the tree behind it is all there. Must hold: words come out in the order in which they were said.
  */
 
-import { WireError } from '../../model/errors.ts';
-import { QuorumPacketDecoder, type QuorumPacket } from '../../wire/quorum/quorum-packet.ts';
-import { SNAPSHOT_SIGNATURE } from '../../wire/quorum/packet-types.ts';
+import { WireError } from '../../core/model/errors.ts';
+import { QuorumPacketDecoder, type QuorumPacket } from '../../core/wire/quorum/quorum-packet.ts';
+import { SNAPSHOT_SIGNATURE } from '../../core/wire/quorum/packet-types.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
 import { SnapshotFeed } from '../log/snapshot-feed.ts';
 import { readContent } from '../log/snapshot-reader.ts';

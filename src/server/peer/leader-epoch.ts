@@ -3,11 +3,11 @@
  * for this server's own clients.
  */
 
-import { ErrorCode } from '../../model/error-code.ts';
-import { makeZxid } from '../../model/zxid.ts';
-import type { CancelTimer } from '../../base/clock.ts';
-import { decodeUtf8 } from '../../base/text.ts';
-import { Op } from '../../wire/operations.ts';
+import { ErrorCode } from '../../core/model/error-code.ts';
+import { makeZxid } from '../../core/model/zxid.ts';
+import type { CancelTimer } from '../../core/base/clock.ts';
+import { decodeUtf8 } from '../../core/base/text.ts';
+import { Op } from '../../core/wire/operations.ts';
 import { LeaderRole } from '../roles/leader-role.ts';
 import type { Listener } from '../clients/listener.ts';
 import { LeaderSessions } from '../processors/leader-sessions.ts';

@@ -1,6 +1,6 @@
 /** The metrics that a leader reports through `mntr` and the AdminServer: learners, proposal sizes and uptime. */
 
-import type { Clock } from '../../base/clock.ts';
+import type { Clock } from '../../core/base/clock.ts';
 import type { LeadingView, ObserverView, ProposalSizes } from '../admin/ensemble-view.ts';
 import type { Leader } from '../replication/leader/leader.ts';
 import type { LinkId, QuorumRule } from '../replication/messages.ts';

@@ -3,10 +3,10 @@
  * leader, and for this server's own clients.
  */
 
-import type { CancelTimer } from '../../base/clock.ts';
-import { decodeUtf8 } from '../../base/text.ts';
-import { CONFIG_PATH } from '../../model/zpath.ts';
-import { Op } from '../../wire/operations.ts';
+import type { CancelTimer } from '../../core/base/clock.ts';
+import { decodeUtf8 } from '../../core/base/text.ts';
+import { CONFIG_PATH } from '../../core/model/zpath.ts';
+import { Op } from '../../core/wire/operations.ts';
 import type { LearningView } from '../admin/ensemble-view.ts';
 import { LearnerRole } from '../roles/learner-role.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';

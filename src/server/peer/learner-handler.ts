@@ -3,8 +3,8 @@
  * said leaves in the order in which it was said, a snapshot's tree right behind its word.
  */
 
-import { WireError } from '../../model/errors.ts';
-import { QuorumPacketDecoder } from '../../wire/quorum/quorum-packet.ts';
+import { WireError } from '../../core/model/errors.ts';
+import { QuorumPacketDecoder } from '../../core/wire/quorum/quorum-packet.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
 import { contentChunks } from '../log/snapshot-writer.ts';
 import type { LeaderMessage, LearnerMessage } from '../replication/messages.ts';

@@ -3,7 +3,7 @@
  * Out: learners' words by connection. Must hold: who connects and says nothing does not stay, and keeps nobody else out.
  */
 
-import type { Logger } from '../../base/logger.ts';
+import type { Logger } from '../../core/base/logger.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
 import type { LeaderMessage, LearnerMessage, LinkId } from '../replication/messages.ts';
 import type { ZkDatabase } from '../tree/zk-database.ts';

@@ -1,6 +1,6 @@
 /** What the AdminServer may do to a member. */
 
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import type { AdminControl } from '../admin/admin-control.ts';
 import type { AdminView } from '../admin/admin-view.ts';
 import type { ServerEnvironment } from '../environment.ts';

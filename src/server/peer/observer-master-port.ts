@@ -3,7 +3,7 @@
  * wants, and hands on to the leader what the observers' clients ask.
  */
 
-import type { CancelTimer } from '../../base/clock.ts';
+import type { CancelTimer } from '../../core/base/clock.ts';
 import type { Listener } from '../clients/listener.ts';
 import type { LeaderEffects, LeaderEvent, Task } from '../replication/effects.ts';
 import type { ForwardedRequest, LinkId } from '../replication/messages.ts';

@@ -3,7 +3,7 @@
  * the same for all, in a random order, one after the other.
  */
 
-import { shuffled, type Random } from '../../base/random.ts';
+import { shuffled, type Random } from '../../core/base/random.ts';
 import type { Membership } from '../replication/quorum/membership.ts';
 import type { Endpoint } from '../replication/quorum/server-spec.ts';
 

@@ -1,8 +1,8 @@
 /** What the epochs of a member have in common: what each is given, and how it ends. */
 
-import type { Logger } from '../../base/logger.ts';
-import type { EventSink } from '../../model/server-events.ts';
-import type { Clock } from '../../base/clock.ts';
+import type { Logger } from '../../core/base/logger.ts';
+import type { EventSink } from '../../core/model/server-events.ts';
+import type { Clock } from '../../core/base/clock.ts';
 import type { MemberSettings } from '../config/member-settings.ts';
 import type { LeadingView, LearningView } from '../admin/ensemble-view.ts';
 import type { ServerStats } from '../processors/stats.ts';

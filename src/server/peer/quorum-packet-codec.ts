@@ -1,11 +1,11 @@
 /** What leader and learners say, as bytes in the stream between them, and back (QuorumPacket). */
 
-import { JuteWriter } from '../../wire/jute/jute-writer.ts';
-import { leaderInfo, leaderPacket, readLeaderPacket, type LeaderPacket } from '../../wire/quorum/leader-packets.ts';
-import { learnerPacket, readLearnerPacket } from '../../wire/quorum/learner-packets.ts';
-import { LEARNER_PROTOCOL, SNAPSHOT_SIGNATURE } from '../../wire/quorum/packet-types.ts';
-import { packetBytes, type QuorumPacket } from '../../wire/quorum/quorum-packet.ts';
-import { QuorumWireError } from '../../wire/quorum/quorum-wire-error.ts';
+import { JuteWriter } from '../../core/wire/jute/jute-writer.ts';
+import { leaderInfo, leaderPacket, readLeaderPacket, type LeaderPacket } from '../../core/wire/quorum/leader-packets.ts';
+import { learnerPacket, readLearnerPacket } from '../../core/wire/quorum/learner-packets.ts';
+import { LEARNER_PROTOCOL, SNAPSHOT_SIGNATURE } from '../../core/wire/quorum/packet-types.ts';
+import { packetBytes, type QuorumPacket } from '../../core/wire/quorum/quorum-packet.ts';
+import { QuorumWireError } from '../../core/wire/quorum/quorum-wire-error.ts';
 import type { LeaderMessage, LearnerMessage } from '../replication/messages.ts';
 import { decodeTransaction, encodeTransaction } from '../txn/transaction-codec.ts';
 import type { Transaction } from '../txn/transaction.ts';

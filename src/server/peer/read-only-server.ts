@@ -4,8 +4,8 @@
  * Must hold: nothing is changed, and no session outlives the search.
  */
 
-import type { CancelTimer, Clock } from '../../base/clock.ts';
-import type { Logger } from '../../base/logger.ts';
+import type { CancelTimer, Clock } from '../../core/base/clock.ts';
+import type { Logger } from '../../core/base/logger.ts';
 import { LearnerSessions } from '../processors/learner-sessions.ts';
 import { LocalSessions } from '../processors/local-sessions.ts';
 import { firstSessionId } from '../processors/session-tracker.ts';

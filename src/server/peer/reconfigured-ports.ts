@@ -3,7 +3,7 @@
  * a configuration comes into force. A port that zoo.cfg gives, and no line ever did, stays where it is.
  */
 
-import type { Logger } from '../../base/logger.ts';
+import type { Logger } from '../../core/base/logger.ts';
 import type { ClientPorts } from '../clients/client-ports.ts';
 import type { ServerSpec } from '../replication/quorum/server-spec.ts';
 

@@ -3,15 +3,15 @@
  * is, and the called one that it knows the password too.
  */
 
-import { NO_BYTES } from '../../base/bytes.ts';
+import { NO_BYTES } from '../../core/base/bytes.ts';
 import { ConfigError } from '../config/config-error.ts';
 import { saslLogin, saslUsers } from '../config/jaas-file.ts';
 import type { QuorumSaslSettings } from '../config/quorum-sasl-settings.ts';
 import type { ServerEnvironment } from '../environment.ts';
-import { WireError } from '../../model/errors.ts';
-import { DigestMd5ClientExchange } from '../../wire/sasl/digest-md5-client.ts';
-import { DigestMd5Exchange } from '../../wire/sasl/digest-md5-server.ts';
-import { QUORUM_SERVICE } from '../../wire/sasl/digest-proof.ts';
+import { WireError } from '../../core/model/errors.ts';
+import { DigestMd5ClientExchange } from '../../core/wire/sasl/digest-md5-client.ts';
+import { DigestMd5Exchange } from '../../core/wire/sasl/digest-md5-server.ts';
+import { QUORUM_SERVICE } from '../../core/wire/sasl/digest-proof.ts';
 import type { AuthEnd, AuthExchange, AuthProgress, PeerAuth } from '../replication/quorum/peer-auth.ts';
 import {
   AUTH_STATUS,
@@ -19,7 +19,7 @@ import {
   encodeAuthPacket,
   type AuthPacket,
   type AuthStatus,
-} from '../../wire/quorum/auth-packet.ts';
+} from '../../core/wire/quorum/auth-packet.ts';
 
 const GOES_ON: AuthProgress = { send: [], end: null };
 

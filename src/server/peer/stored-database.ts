@@ -13,7 +13,7 @@ import { readTransactions } from '../log/read-committed.ts';
 import { recover } from '../log/recovery.ts';
 import { snapshotsOf } from '../log/file-names.ts';
 import { truncateAfter } from '../log/truncate-log.ts';
-import { epochOf } from '../../model/zxid.ts';
+import { epochOf } from '../../core/model/zxid.ts';
 import type { ServerStats } from '../processors/stats.ts';
 import { CommittedLog } from '../replication/leader/committed-log.ts';
 import { ZkDatabase } from '../tree/zk-database.ts';

@@ -1,6 +1,6 @@
 /** What a client meets while its server has no leader (NIOServerCnxn, CommandExecutor): four-letter words are told so, sessions end. */
 
-import { encodeUtf8 } from '../../base/text.ts';
+import { encodeUtf8 } from '../../core/base/text.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
 import { WORDS } from '../processors/admission.ts';
 

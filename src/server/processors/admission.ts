@@ -4,13 +4,13 @@
  * says what was asked, or why the connection must end.
  */
 
-import { ConnectRequest } from '../../wire/records/connect.ts';
-import { AuthPacket } from '../../wire/records/headers.ts';
-import { FrameDecoder } from '../../wire/framing.ts';
-import { JuteReader } from '../../wire/jute/jute-reader.ts';
-import { OPERATIONS } from '../../wire/operations.ts';
-import { SaslToken } from '../../wire/operations/session.ts';
-import { WireError } from '../../model/errors.ts';
+import { ConnectRequest } from '../../core/wire/records/connect.ts';
+import { AuthPacket } from '../../core/wire/records/headers.ts';
+import { FrameDecoder } from '../../core/wire/framing.ts';
+import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
+import { OPERATIONS } from '../../core/wire/operations.ts';
+import { SaslToken } from '../../core/wire/operations/session.ts';
+import { WireError } from '../../core/model/errors.ts';
 import { Op } from './request.ts';
 
 /** A four-letter word as somebody asks it. */

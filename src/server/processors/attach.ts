@@ -1,7 +1,7 @@
 /** How a connect request is met (ZooKeeperServer.processConnectRequest). Decides; does nothing. */
 
-import type { ConnectRequest, ConnectResponse } from '../../wire/records/connect.ts';
-import { PASSWORD_BYTES } from '../../wire/records/connect.ts';
+import type { ConnectRequest, ConnectResponse } from '../../core/wire/records/connect.ts';
+import { PASSWORD_BYTES } from '../../core/wire/records/connect.ts';
 import { isSessionPassword, sessionPassword } from './session-password.ts';
 
 export interface AttachFacts {

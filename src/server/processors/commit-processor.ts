@@ -3,7 +3,7 @@
  * was asked, so a read waits for the session's own writes before it, and for nobody else's.
  */
 
-import { InvariantError } from '../../base/invariant.ts';
+import { InvariantError } from '../../core/base/invariant.ts';
 import type { Request } from './request.ts';
 
 /** null stands for a write whose commit is awaited. */

@@ -1,6 +1,6 @@
 /** Nodes that the server takes away by itself: used containers and nodes whose time is up (ContainerManager). */
 
-import { ownerKind, ttlOf } from '../../model/create-mode.ts';
+import { ownerKind, ttlOf } from '../../core/model/create-mode.ts';
 import type { NodeView, TreeReader } from '../tree/tree-reader.ts';
 
 export interface ContainerRules {

@@ -4,16 +4,16 @@
  * the session itself has asked for. Out: the error, or null for what the leader is to judge.
  */
 
-import { ErrorCode } from '../../model/error-code.ts';
-import type { Acl } from '../../model/acl.ts';
-import { WireError } from '../../model/errors.ts';
-import type { Codec } from '../../wire/jute/codec.ts';
-import { permsOf } from '../../wire/operation.ts';
-import { create } from '../../wire/operations/create.ts';
-import { create2 } from '../../wire/operations/create2.ts';
-import { deleteNode } from '../../wire/operations/delete.ts';
-import { setAcl } from '../../wire/operations/set-acl.ts';
-import { setData } from '../../wire/operations/set-data.ts';
+import { ErrorCode } from '../../core/model/error-code.ts';
+import type { Acl } from '../../core/model/acl.ts';
+import { WireError } from '../../core/model/errors.ts';
+import type { Codec } from '../../core/wire/jute/codec.ts';
+import { permsOf } from '../../core/wire/operation.ts';
+import { create } from '../../core/wire/operations/create.ts';
+import { create2 } from '../../core/wire/operations/create2.ts';
+import { deleteNode } from '../../core/wire/operations/delete.ts';
+import { setAcl } from '../../core/wire/operations/set-acl.ts';
+import { setData } from '../../core/wire/operations/set-data.ts';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { AccessControl } from './auth/access-control.ts';
 import { decodeBody, isSpecialPath, rawParent } from './prepare/prepare-context.ts';

@@ -3,7 +3,7 @@
  * local ones, and that other servers may have local ones of which it knows nothing.
  */
 
-import { ErrorCode } from '../../model/error-code.ts';
+import { ErrorCode } from '../../core/model/error-code.ts';
 import type { LocalSessions } from './local-sessions.ts';
 import type { SessionTracker } from './session-tracker.ts';
 import type { DecidingSessions, ExpiryBucket, Sessions } from './sessions.ts';

@@ -4,7 +4,7 @@
  * out here and opened anew, by a transaction, as one of the whole ensemble.
  */
 
-import { ErrorCode } from '../../model/error-code.ts';
+import { ErrorCode } from '../../core/model/error-code.ts';
 import { SessionTracker } from './session-tracker.ts';
 import type { ExpiryBucket, OwnSessions } from './sessions.ts';
 

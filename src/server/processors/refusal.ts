@@ -1,6 +1,6 @@
 /** A request that is refused: its code becomes the answer, of a write also an error transaction. Never leaves this folder. */
 
-import { KeeperError } from '../../model/errors.ts';
+import { KeeperError } from '../../core/model/errors.ts';
 
 /** One for each code. Recipes are refused all day, and a new error's stack takes longer than the whole request. */
 const refusals = new Map<number, KeeperError>();

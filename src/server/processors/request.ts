@@ -1,8 +1,8 @@
 /** What a client, or the server itself, asks for: the input of every stage after admission. */
 
-import type { Id } from '../../model/acl.ts';
-import type { ErrorCode } from '../../model/error-code.ts';
-import { Op, OPERATIONS } from '../../wire/operations.ts';
+import type { Id } from '../../core/model/acl.ts';
+import type { ErrorCode } from '../../core/model/error-code.ts';
+import { Op, OPERATIONS } from '../../core/wire/operations.ts';
 import type { ConnectionKey } from '../watches/watch-managers.ts';
 
 export { Op };

@@ -3,8 +3,8 @@
  * the session's id by java.util.Random.
  */
 
-import { equalBytes } from '../../base/bytes.ts';
-import { PASSWORD_BYTES } from '../../wire/records/connect.ts';
+import { equalBytes } from '../../core/base/bytes.ts';
+import { PASSWORD_BYTES } from '../../core/wire/records/connect.ts';
 
 const SECRET = 0xb341_5c00n;
 const MULTIPLIER = 0x5_deec_e66dn;

@@ -4,7 +4,7 @@
  * In: touches and the time. Out: who has expired. Times are on the monotonic clock, in ms.
  */
 
-import { ErrorCode } from '../../model/error-code.ts';
+import { ErrorCode } from '../../core/model/error-code.ts';
 import type { DecidingSessions, Expiring, ExpiryBucket, Sessions } from './sessions.ts';
 
 interface Session {

@@ -4,14 +4,14 @@
  * that. What comes from learners was screened there.
  */
 
-import { encode } from '../../wire/jute/encode.ts';
-import { int } from '../../wire/jute/codec.ts';
-import { JuteReader } from '../../wire/jute/jute-reader.ts';
-import { CreateRequest } from '../../wire/operations/create.ts';
-import { MultiRequest } from '../../wire/operations/multi.ts';
-import { isCreateMode, isEphemeral } from '../../model/create-mode.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { WireError } from '../../model/errors.ts';
+import { encode } from '../../core/wire/jute/encode.ts';
+import { int } from '../../core/wire/jute/codec.ts';
+import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
+import { CreateRequest } from '../../core/wire/operations/create.ts';
+import { MultiRequest } from '../../core/wire/operations/multi.ts';
+import { isCreateMode, isEphemeral } from '../../core/model/create-mode.ts';
+import { ErrorCode } from '../../core/model/error-code.ts';
+import { WireError } from '../../core/model/errors.ts';
 import { Op, type Request } from './request.ts';
 import type { Sessions } from './sessions.ts';
 

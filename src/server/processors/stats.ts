@@ -1,6 +1,6 @@
 /** What a server counts about itself and its connections (ServerStats, ServerMetrics, ServerCnxn). Times are in ms. */
 
-import { EventType } from '../../model/watch.ts';
+import { EventType } from '../../core/model/watch.ts';
 
 /** Least, greatest and mean of what was added: whole milliseconds, or how many (AvgMinMaxCounter). */
 export class Summary {

@@ -3,9 +3,9 @@
  * the machine does the same. Pings are left out.
  */
 
-import type { Change, EventSink, Packet } from '../../model/server-events.ts';
-import { formatId, makeZxid } from '../../model/zxid.ts';
-import { operationName } from '../../wire/operations.ts';
+import type { Change, EventSink, Packet } from '../../core/model/server-events.ts';
+import { formatId, makeZxid } from '../../core/model/zxid.ts';
+import { operationName } from '../../core/wire/operations.ts';
 import type { Transaction } from '../txn/transaction.ts';
 import type { LeaderEffects, LearnerEffects } from './effects.ts';
 import type { LeaderInput } from './leader/leader-input.ts';

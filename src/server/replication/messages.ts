@@ -3,7 +3,7 @@
  * into bytes; the machines of this folder know only these.
  */
 
-import type { Id } from '../../model/acl.ts';
+import type { Id } from '../../core/model/acl.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
 /** Names one connection between leader and learner on the leader's side. A learner that comes again has another one. */

@@ -4,7 +4,7 @@
  * begin and end here without a transaction.
  */
 
-import { ErrorCode } from '../../model/error-code.ts';
+import { ErrorCode } from '../../core/model/error-code.ts';
 import { NO_EFFECTS, type Effects, type ServerRole, type RoleInput } from './role.ts';
 import { isWrite, Op } from '../processors/request.ts';
 

@@ -3,8 +3,8 @@
  * snapshots name the list by Apache's key, which counts up and is never used twice.
  */
 
-import { invariant } from '../../base/invariant.ts';
-import { ANYONE, equalAcls, OPEN_ACL, type Acl } from '../../model/acl.ts';
+import { invariant } from '../../core/base/invariant.ts';
+import { ANYONE, equalAcls, OPEN_ACL, type Acl } from '../../core/model/acl.ts';
 import type { SnapshotAcl } from '../txn/snapshot-content.ts';
 
 /** The slot, and the key, of world:anyone with all rights; it is counted nowhere. */

@@ -4,8 +4,8 @@
  * lists; long strings get an array of their own.
  */
 
-import { NO_BYTES } from '../../base/bytes.ts';
-import { invariant } from '../../base/invariant.ts';
+import { NO_BYTES } from '../../core/base/bytes.ts';
+import { invariant } from '../../core/base/invariant.ts';
 
 /** Names a string in the heap; 0 is the empty one, negative ones are long. */
 export type BytesRef = number;

@@ -1,6 +1,6 @@
 /** What applying a transaction changed, in the order of change: all that watches need to know. */
 
-import type { Acl } from '../../model/acl.ts';
+import type { Acl } from '../../core/model/acl.ts';
 
 export interface TreeChange {
   readonly kind: 'created' | 'deleted' | 'data';

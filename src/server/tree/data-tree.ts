@@ -3,11 +3,11 @@
  * result of each for its reply, and the changes for the watches, in the order in which Apache triggers them.
  */
 
-import { invariant } from '../../base/invariant.ts';
-import { CONTAINER_OWNER, ttlOwner } from '../../model/create-mode.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import type { Stat } from '../../model/stat.ts';
-import { CONFIG_PATH } from '../../model/zpath.ts';
+import { invariant } from '../../core/base/invariant.ts';
+import { CONTAINER_OWNER, ttlOwner } from '../../core/model/create-mode.ts';
+import { ErrorCode } from '../../core/model/error-code.ts';
+import type { Stat } from '../../core/model/stat.ts';
+import { CONFIG_PATH } from '../../core/model/zpath.ts';
 import type { Transaction, TxnBody, TxnHeader } from '../txn/transaction.ts';
 import type { Applied, ApplyResult, NodeSummary, NodeView, ServedNode, Tree } from './tree-reader.ts';
 import type { TreeChange } from './changes.ts';

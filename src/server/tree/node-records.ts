@@ -5,10 +5,10 @@
  * In: ids and field values. Out: the same. Knows nothing of transactions, versions or rules.
  */
 
-import { crc32 } from '../../base/checksum.ts';
-import { invariant } from '../../base/invariant.ts';
-import { decodeUtf8 } from '../../base/text.ts';
-import { JuteWriter } from '../../wire/jute/jute-writer.ts';
+import { crc32 } from '../../core/base/checksum.ts';
+import { invariant } from '../../core/base/invariant.ts';
+import { decodeUtf8 } from '../../core/base/text.ts';
+import { JuteWriter } from '../../core/wire/jute/jute-writer.ts';
 import { ByteHeap } from './byte-heap.ts';
 import { ChildrenCache } from './children-cache.ts';
 import { RecordSlab } from './record-slab.ts';

@@ -1,6 +1,6 @@
 /** Which nodes belong to a session, and which are containers or have a time to live (EphemeralType). */
 
-import { ownerKind } from '../../model/create-mode.ts';
+import { ownerKind } from '../../core/model/create-mode.ts';
 import type { NodeId } from './node-records.ts';
 
 export class OwnerIndex {

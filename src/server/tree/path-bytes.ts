@@ -1,6 +1,6 @@
 /** A path as UTF-8 in a buffer that is used again and again: looking a node up makes no garbage. */
 
-import { encodeUtf8 } from '../../base/text.ts';
+import { encodeUtf8 } from '../../core/base/text.ts';
 
 const SLASH = 0x2f;
 const START_BYTES = 256;

@@ -4,7 +4,7 @@
  */
 
 import { NONE, type NodeId, type NodeRecords } from './node-records.ts';
-import { countedPath, limitedPath, movedQuota, QUOTA_ROOT, quotaStats, statsPath } from '../../model/quota-nodes.ts';
+import { countedPath, limitedPath, movedQuota, QUOTA_ROOT, quotaStats, statsPath } from '../../core/model/quota-nodes.ts';
 import { QuotaPaths } from './quota-paths.ts';
 
 export interface QuotaNodes {

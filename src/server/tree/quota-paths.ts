@@ -1,6 +1,6 @@
 /** Which quota a node counts towards (Apache's PathTrie). */
 
-import { parentPath } from '../../model/zpath.ts';
+import { parentPath } from '../../core/model/zpath.ts';
 
 /** The paths that have a limits node. */
 export class QuotaPaths {

@@ -1,6 +1,6 @@
 /** Fills a tree from the pieces of a snapshot (DataTree.deserialize). */
 
-import { WireError } from '../../model/errors.ts';
+import { WireError } from '../../core/model/errors.ts';
 import type { SnapshotAcl, SnapshotNode } from '../txn/snapshot-content.ts';
 import { Field, NONE, ROOT, type NodeId } from './node-records.ts';
 import type { TreeState } from './tree-state.ts';

@@ -1,7 +1,7 @@
 /** The tree as other stages see it. DataTree (data-tree.ts) implements it. */
 
-import type { Acl } from '../../model/acl.ts';
-import type { Stat } from '../../model/stat.ts';
+import type { Acl } from '../../core/model/acl.ts';
+import type { Stat } from '../../core/model/stat.ts';
 import type { Transaction } from '../txn/transaction.ts';
 import type { TreeChange } from './changes.ts';
 

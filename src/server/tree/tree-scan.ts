@@ -4,7 +4,7 @@
  * comes. Every ACL it names was there when the walk began.
  */
 
-import { invariant } from '../../base/invariant.ts';
+import { invariant } from '../../core/base/invariant.ts';
 import type { SnapshotAcl, SnapshotNode } from '../txn/snapshot-content.ts';
 import { Field, NONE, ROOT, type NodeId } from './node-records.ts';
 import { PathBytes } from './path-bytes.ts';

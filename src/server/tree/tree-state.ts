@@ -4,10 +4,10 @@
  * is there already (the replay of a log over a fuzzy snapshot) is taken as Apache's DataTree takes it.
  */
 
-import { crc32 } from '../../base/checksum.ts';
-import { READ_ACL, type Acl } from '../../model/acl.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { CONFIG_PATH } from '../../model/zpath.ts';
+import { crc32 } from '../../core/base/checksum.ts';
+import { READ_ACL, type Acl } from '../../core/model/acl.ts';
+import { ErrorCode } from '../../core/model/error-code.ts';
+import { CONFIG_PATH } from '../../core/model/zpath.ts';
 import { AclCache, OPEN_SLOT } from './acl-cache.ts';
 import type { TreeChange } from './changes.ts';
 import { DigestSum } from './digest-sum.ts';

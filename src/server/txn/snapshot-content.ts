@@ -3,7 +3,7 @@
  * form on disk, and replication sends the same pieces over the wire. Neither side knows the other.
  */
 
-import type { Acl } from '../../model/acl.ts';
+import type { Acl } from '../../core/model/acl.ts';
 import type { Transaction } from './transaction.ts';
 
 export interface SnapshotSession {

@@ -3,13 +3,13 @@
  * TxnHeader, the record of its type, and since 3.6 a TxnDigest. In: a Transaction or bytes. Out: the other.
  */
 
-import { invariant } from '../../base/invariant.ts';
-import type { Acl } from '../../model/acl.ts';
-import { WireError } from '../../model/errors.ts';
-import { ustring, vector, type Codec } from '../../wire/jute/codec.ts';
-import { JuteReader } from '../../wire/jute/jute-reader.ts';
-import { JuteWriter } from '../../wire/jute/jute-writer.ts';
-import { AclRecord } from '../../wire/records/shared.ts';
+import { invariant } from '../../core/base/invariant.ts';
+import type { Acl } from '../../core/model/acl.ts';
+import { WireError } from '../../core/model/errors.ts';
+import { ustring, vector, type Codec } from '../../core/wire/jute/codec.ts';
+import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
+import { JuteWriter } from '../../core/wire/jute/jute-writer.ts';
+import { AclRecord } from '../../core/wire/records/shared.ts';
 import { DIGEST_VERSION } from './tree-digest.ts';
 import type { Transaction, TxnBody, TxnHeader } from './transaction.ts';
 

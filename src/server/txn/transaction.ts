@@ -3,7 +3,7 @@
  * (TxnHeader and the *Txn records of zookeeper.jute).
  */
 
-import type { Acl } from '../../model/acl.ts';
+import type { Acl } from '../../core/model/acl.ts';
 
 export interface TxnHeader {
   /** The session that asked; 0 for the server itself. */

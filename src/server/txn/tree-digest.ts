@@ -3,7 +3,7 @@
  * The sum does not depend on order, so a transaction's digest is the old one, less what it removes, plus what it adds.
  */
 
-import { crc32, crc32Text } from '../../base/checksum.ts';
+import { crc32, crc32Text } from '../../core/base/checksum.ts';
 
 export const DIGEST_VERSION = 2;
 

@@ -3,8 +3,8 @@
  * managers). In: watches and changes. Out: notifications in the order in which they must be sent.
  */
 
-import type { Acl } from '../../model/acl.ts';
-import { EventType, WatcherType } from '../../model/watch.ts';
+import type { Acl } from '../../core/model/acl.ts';
+import { EventType, WatcherType } from '../../core/model/watch.ts';
 import type { TreeChange } from '../tree/changes.ts';
 import { Mode, WatchManager, type ConnectionKey } from './watch-manager.ts';
 

@@ -2,8 +2,8 @@
 
 import { randomUUID } from 'node:crypto';
 import type { Page } from 'playwright-core';
-import type { CommandName, Params, Result } from '../../../src/contract/contract.ts';
-import type { CallOutcome, ViewBridge } from '../../../src/contract/wire-api.ts';
+import type { CommandName, Params, Result } from '../../../src/app/contract/contract.ts';
+import type { CallOutcome, ViewBridge } from '../../../src/app/contract/wire-api.ts';
 
 declare global {
   /** Exists only in the page, in functions that are passed to `page.evaluate`. */

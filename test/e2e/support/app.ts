@@ -4,9 +4,9 @@
  */
 
 import { expect, vi } from 'vitest';
-import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/contract/connections.ts';
-import { createApi, type Api } from '../../../src/view/api/api-client.ts';
-import { webSocketLink } from '../../../src/view/api/websocket-link.ts';
+import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/app/contract/connections.ts';
+import { createApi, type Api } from '../../../src/app/view/api/api-client.ts';
+import { webSocketLink } from '../../../src/app/view/api/websocket-link.ts';
 import { canListen, freePort } from '../../support/ports.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
 import { enterWeb, linkOptions } from '../../support/web-page.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Browser, type Page } from 'playwright-core';
 import { afterEach } from 'vitest';
-import type { Api } from '../../../src/view/api/api-client.ts';
+import type { Api } from '../../../src/app/view/api/api-client.ts';
 import { temporaryDirectory } from '../../support/process-guard.ts';
 import { requireParts } from '../../support/requirements.ts';
 

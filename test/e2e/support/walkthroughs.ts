@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Walkthrough } from '../../../src/lab/walkthroughs/walkthrough.ts';
+import type { Walkthrough } from '../../../src/features/lab/core/walkthroughs/walkthrough.ts';
 import { startApp, type WebApp } from './app.ts';
 import { closePages, gallery, openPage, shotWhenFailed } from './browser.ts';
 

@@ -1,6 +1,6 @@
 /** Takes findings and their commands from a live lens, so that tests run exactly what a user would copy. */
 
-import type { LensFinding } from '../../../src/contract/lenses.ts';
+import type { LensFinding } from '../../../src/features/lenses/contract.ts';
 import { waitFor } from './processes.ts';
 import type { Recorder } from './recorder.ts';
 

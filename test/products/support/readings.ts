@@ -1,11 +1,11 @@
 /** Reads a running product through its lens as if time had passed, so that tests need not wait out grace periods. */
 
-import type { LensFinding, LensReport } from '../../../src/contract/lenses.ts';
+import type { LensFinding, LensReport } from '../../../src/features/lenses/contract.ts';
 import type { ZooKeeper } from '../../../src/hosts/library/client.ts';
-import type { Lens } from '../../../src/lenses/kit/lens.ts';
-import { BOUNDS, Reader, type LensSource } from '../../../src/lenses/kit/reader.ts';
-import { readProduct } from '../../../src/lenses/read.ts';
-import { createCancel } from '../../../src/tasks/cancel.ts';
+import type { Lens } from '../../../src/features/lenses/core/kit/lens.ts';
+import { BOUNDS, Reader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readProduct } from '../../../src/features/lenses/core/read.ts';
+import { createCancel } from '../../../src/core/tasks/cancel.ts';
 
 export interface ReadingOptions {
   /** The lens reads the current znodes as if they had stayed unchanged for this long. */

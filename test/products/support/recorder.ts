@@ -3,14 +3,14 @@
 import { writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from 'vitest';
-import type { LensReport } from '../../../src/contract/lenses.ts';
+import type { LensReport } from '../../../src/features/lenses/contract.ts';
 import { connect, type ZooKeeper } from '../../../src/hosts/library/client.ts';
-import { BUILT_IN } from '../../../src/lenses/built-in.ts';
-import { BOUNDS, Reader, type LensSource } from '../../../src/lenses/kit/reader.ts';
-import { readProduct } from '../../../src/lenses/read.ts';
-import { isAnswer } from '../../../src/model/errors.ts';
-import { joinPath } from '../../../src/model/zpath.ts';
-import { createCancel } from '../../../src/tasks/cancel.ts';
+import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
+import { BOUNDS, Reader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readProduct } from '../../../src/features/lenses/core/read.ts';
+import { isAnswer } from '../../../src/core/model/errors.ts';
+import { joinPath } from '../../../src/core/model/zpath.ts';
+import { createCancel } from '../../../src/core/tasks/cancel.ts';
 import { listProblems } from '../../support/products/problems.ts';
 import {
   RECORDINGS_FOLDER,

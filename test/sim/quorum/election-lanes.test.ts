@@ -1,10 +1,10 @@
 /** The lab's lanes of elections under faults, beside the run's trace, the servers' disks and the bytes that they wrote. */
 
 import { expect, test } from 'vitest';
-import { marksOf } from '../../../src/lab/lanes/marks.ts';
-import type { LabEvent, VotedFor } from '../../../src/model/server-events.ts';
-import { formatId } from '../../../src/model/zxid.ts';
-import { decodeNotification, STATE } from '../../../src/wire/quorum/notification.ts';
+import { marksOf } from '../../../src/features/lab/core/timeline/marks.ts';
+import type { LabEvent, VotedFor } from '../../../src/core/model/server-events.ts';
+import { formatId } from '../../../src/core/model/zxid.ts';
+import { decodeNotification, STATE } from '../../../src/core/wire/quorum/notification.ts';
 import { ElectionWorld } from './election-world.ts';
 
 const SEEDS = 60;

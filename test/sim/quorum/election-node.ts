@@ -3,14 +3,14 @@
  * or too slow. In: look. Out: outcomes. A crash loses everything but what the caller keeps.
  */
 
-import { silentLogger } from '../../../src/base/logger.ts';
-import { ElectionPeer, type ElectionInput } from '../../../src/ensemble/replication/election/election-peer.ts';
-import type { Outcome } from '../../../src/ensemble/replication/election/election-effects.ts';
-import type { Standing } from '../../../src/ensemble/replication/election/fast-leader-election.ts';
-import type { Memberships } from '../../../src/ensemble/replication/election/memberships.ts';
-import type { NetworkEffect } from '../../../src/ensemble/replication/election/network.ts';
-import type { Membership } from '../../../src/ensemble/replication/quorum/membership.ts';
-import type { EventSink } from '../../../src/model/server-events.ts';
+import { silentLogger } from '../../../src/core/base/logger.ts';
+import { ElectionPeer, type ElectionInput } from '../../../src/server/replication/election/election-peer.ts';
+import type { Outcome } from '../../../src/server/replication/election/election-effects.ts';
+import type { Standing } from '../../../src/server/replication/election/fast-leader-election.ts';
+import type { Memberships } from '../../../src/server/replication/election/memberships.ts';
+import type { NetworkEffect } from '../../../src/server/replication/election/network.ts';
+import type { Membership } from '../../../src/server/replication/quorum/membership.ts';
+import type { EventSink } from '../../../src/core/model/server-events.ts';
 import type { Scheduler } from './scheduler.ts';
 import type { SimHandler, SimNetwork, SimSocket } from './sim-network.ts';
 

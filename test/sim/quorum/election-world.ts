@@ -3,11 +3,11 @@
  * checks that hold at every moment. Out: what was violated, and a trace. Must hold: the same seed gives the same run.
  */
 
-import { below, seededRandom, type Random } from '../../../src/base/random.ts';
-import type { Outcome } from '../../../src/ensemble/replication/election/election-effects.ts';
-import { isGreater } from '../../../src/ensemble/replication/election/vote.ts';
-import { makeMembership, type Membership } from '../../../src/ensemble/replication/quorum/membership.ts';
-import { STATE } from '../../../src/wire/quorum/notification.ts';
+import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import type { Outcome } from '../../../src/server/replication/election/election-effects.ts';
+import { isGreater } from '../../../src/server/replication/election/vote.ts';
+import { makeMembership, type Membership } from '../../../src/server/replication/quorum/membership.ts';
+import { STATE } from '../../../src/core/wire/quorum/notification.ts';
 import { ELECTION_PORT, ElectionNode, hostOf, type Witness } from './election-node.ts';
 import { MiniLeader, MiniLearner, type Disk } from './mini-zab.ts';
 import { Scheduler } from './scheduler.ts';

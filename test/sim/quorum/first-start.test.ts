@@ -5,8 +5,8 @@
 
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
-import { parseZooCfg } from '../../../src/ensemble/config/zoo-cfg.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { parseZooCfg } from '../../../src/server/config/zoo-cfg.ts';
 import { bySuite } from '../../support/soak.ts';
 import { membershipOf } from './ensemble/member-network.ts';
 import { SimMember } from './ensemble/sim-member.ts';

@@ -4,7 +4,7 @@
  * for the learner protocol, without its packets: the state of a server is no more than its last transaction.
  */
 
-import type { QuorumVerifier } from '../../../src/model/quorum.ts';
+import type { QuorumVerifier } from '../../../src/core/model/quorum.ts';
 import { hostOf } from './election-node.ts';
 import type { Scheduler } from './scheduler.ts';
 import type { SimNetwork, SimSocket } from './sim-network.ts';

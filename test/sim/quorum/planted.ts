@@ -17,8 +17,8 @@ export interface Planted {
   readonly firstSeed?: number;
 }
 
-const replication = 'src/ensemble/replication';
-const peer = 'src/ensemble/peer';
+const replication = 'src/server/replication';
+const peer = 'src/server/peer';
 
 /** No mistake: it lets a member be older than the others (ensemble/old-member.ts). */
 export const OLD_MEMBER: readonly Change[] = [
@@ -191,7 +191,7 @@ export const PLANTED: readonly Planted[] = [
   {
     name: 'a follower answers a sync by itself',
     changes: [
-      { file: 'src/ensemble/roles/learner-role.ts', find: '&& type !== Op.sync) {', replace: '&& type !== 0) {' },
+      { file: 'src/server/roles/learner-role.ts', find: '&& type !== Op.sync) {', replace: '&& type !== 0) {' },
     ],
     finds: /a sync is answered at/,
     seeds: 60,
@@ -201,7 +201,7 @@ export const PLANTED: readonly Planted[] = [
     name: 'a client that has seen more is let in',
     changes: [
       {
-        file: 'src/ensemble/processors/attach.ts',
+        file: 'src/server/processors/attach.ts',
         find: 'request.lastZxidSeen > facts.lastZxid',
         replace: 'request.lastZxidSeen < 0n',
       },
@@ -214,7 +214,7 @@ export const PLANTED: readonly Planted[] = [
     name: 'an event comes behind the answer that shows the change',
     changes: [
       {
-        file: 'src/ensemble/zookeeper-server.ts',
+        file: 'src/server/zookeeper-server.ts',
         find: 'this.#finalProcessor.announce(changes);\n      if (request !== null) this.#requests.committed(request, result);',
         replace:
           'if (request !== null) this.#requests.committed(request, result);\n      this.#finalProcessor.announce(changes);',
@@ -241,7 +241,7 @@ export const PLANTED: readonly Planted[] = [
     name: 'a read-only server lets in whoever may not read only',
     changes: [
       {
-        file: 'src/ensemble/processors/attach.ts',
+        file: 'src/server/processors/attach.ts',
         find: 'readOnly !== null && request.readOnly !== true',
         replace: 'readOnly !== null && request.lastZxidSeen < 0n',
       },
@@ -252,7 +252,7 @@ export const PLANTED: readonly Planted[] = [
   {
     name: 'a read-only server does not refuse a sync',
     changes: [
-      { file: 'src/ensemble/roles/read-only-role.ts', find: 'new Set([Op.sync])', replace: 'new Set([Op.check])' },
+      { file: 'src/server/roles/read-only-role.ts', find: 'new Set([Op.sync])', replace: 'new Set([Op.check])' },
     ],
     finds: /is read-only and answers operation 9 with 0/,
     seeds: 400,
@@ -261,7 +261,7 @@ export const PLANTED: readonly Planted[] = [
     name: 'a learner waits for more than the rest of a tree',
     changes: [
       {
-        file: 'src/ensemble/log/snapshot-feed.ts',
+        file: 'src/server/log/snapshot-feed.ts',
         find: 'this.#atLeast(this.#missing)',
         replace: 'this.#atLeast(unread.length + 1)',
       },

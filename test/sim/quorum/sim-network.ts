@@ -4,7 +4,7 @@
  * calls of the ends' handlers. Must hold: all chance comes from the given source.
  */
 
-import { below, type Random } from '../../../src/base/random.ts';
+import { below, type Random } from '../../../src/core/base/random.ts';
 import type { Scheduler } from './scheduler.ts';
 
 export interface SimHandler {

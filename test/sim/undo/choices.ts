@@ -1,9 +1,9 @@
 /** The random choices of a scenario: paths, values and ACLs. */
 
 import { createHash } from 'node:crypto';
-import { below, seededRandom, type Random } from '../../../src/base/random.ts';
-import { parseAcl, type Acl } from '../../../src/model/acl.ts';
-import { joinPath } from '../../../src/model/zpath.ts';
+import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import { parseAcl, type Acl } from '../../../src/core/model/acl.ts';
+import { joinPath } from '../../../src/core/model/zpath.ts';
 import type { Tree } from './world.ts';
 
 const digestOf = (user: string): string =>

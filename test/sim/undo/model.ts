@@ -3,7 +3,7 @@
  * it derives what an operation did, and what its undo may do, from the log of the simulated network.
  */
 
-import { isWithin, parentPath } from '../../../src/model/zpath.ts';
+import { isWithin, parentPath } from '../../../src/core/model/zpath.ts';
 import { ALICE, OPEN } from './choices.ts';
 import type { Promised } from './operations.ts';
 import type { Change, Tree, Znode } from './world.ts';

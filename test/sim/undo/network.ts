@@ -1,7 +1,7 @@
 /** An in-memory network that delivers one write at a time, so that a test can attribute, delay or lose each write. */
 
-import type { ConnectionEvents, Transport } from '../../../src/client/transport.ts';
-import type { SocketHandler } from '../../../src/ensemble/clients/listener.ts';
+import type { ConnectionEvents, Transport } from '../../../src/core/client/transport.ts';
+import type { SocketHandler } from '../../../src/server/clients/listener.ts';
 import type { Accept } from '../sim-client.ts';
 
 /** `app` is Zooscope, and `other` is the client that interferes with it. */

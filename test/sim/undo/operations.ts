@@ -1,7 +1,7 @@
 /** One random operation for each write path of the app, with the state that it promises when it reports success. */
 
-import type { TransferWork } from '../../../src/contract/transfer.ts';
-import { isWithin, joinPath, parentPath } from '../../../src/model/zpath.ts';
+import type { TransferWork } from '../../../src/app/contract/jobs.ts';
+import { isWithin, joinPath, parentPath } from '../../../src/core/model/zpath.ts';
 import { text } from '../../unit/services/harness.ts';
 import { ALICE, toAcl, type Choices } from './choices.ts';
 import type { Tree, UndoWorld, Znode } from './world.ts';

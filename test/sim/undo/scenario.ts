@@ -1,11 +1,11 @@
 /** One seeded run: random operations with lost replies and a second client, each followed by its undo. */
 
-import { encodeUtf8 } from '../../../src/base/text.ts';
-import type { HistoryOperation } from '../../../src/contract/history.ts';
-import { CreateMode } from '../../../src/model/create-mode.ts';
-import { KeeperError } from '../../../src/model/errors.ts';
-import { joinPath } from '../../../src/model/zpath.ts';
-import { textIn, isTextKey } from '../../../src/services/console/texts/texts.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import type { HistoryOperation } from '../../../src/app/contract/history.ts';
+import { CreateMode } from '../../../src/core/model/create-mode.ts';
+import { KeeperError } from '../../../src/core/model/errors.ts';
+import { joinPath } from '../../../src/core/model/zpath.ts';
+import { textIn, isTextKey } from '../../../src/features/console/service/texts/texts.ts';
 import { Choices, OPEN, toAcl } from './choices.ts';
 import { describe, Model, type OperationLog } from './model.ts';
 import type { WriteRequest } from './network.ts';

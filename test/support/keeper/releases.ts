@@ -1,6 +1,6 @@
 /** The two ClickHouse Keeper releases that the stand-in imitates. The facts come from Keeper's sources. */
 
-import { Op } from '../../../src/wire/operations.ts';
+import { Op } from '../../../src/core/wire/operations.ts';
 
 export interface KeeperRelease {
   readonly version: string;

@@ -2,14 +2,14 @@
 
 import { createHash } from 'node:crypto';
 import type { Socket } from 'node:net';
-import { Perms, type Acl, type Id } from '../../../src/model/acl.ts';
-import { ErrorCode } from '../../../src/model/error-code.ts';
-import { KeeperError } from '../../../src/model/errors.ts';
-import { AddWatchMode, EventType, KeeperState, WatcherType } from '../../../src/model/watch.ts';
-import { pathLineage } from '../../../src/model/zpath.ts';
-import { encodeFrame, part, type FramePart } from '../../../src/wire/framing.ts';
-import { JuteReader } from '../../../src/wire/jute/jute-reader.ts';
-import { Op, OPERATIONS } from '../../../src/wire/operations.ts';
+import { Perms, type Acl, type Id } from '../../../src/core/model/acl.ts';
+import { ErrorCode } from '../../../src/core/model/error-code.ts';
+import { KeeperError } from '../../../src/core/model/errors.ts';
+import { AddWatchMode, EventType, KeeperState, WatcherType } from '../../../src/core/model/watch.ts';
+import { pathLineage } from '../../../src/core/model/zpath.ts';
+import { encodeFrame, part, type FramePart } from '../../../src/core/wire/framing.ts';
+import { JuteReader } from '../../../src/core/wire/jute/jute-reader.ts';
+import { Op, OPERATIONS } from '../../../src/core/wire/operations.ts';
 import {
   ErrorResponse,
   MultiHeader,
@@ -17,7 +17,7 @@ import {
   RequestHeader,
   WatcherEvent,
   Xid,
-} from '../../../src/wire/records/headers.ts';
+} from '../../../src/core/wire/records/headers.ts';
 import type { KeeperRelease } from './releases.ts';
 import type { KeeperStorage, TreeEvent } from './storage.ts';
 

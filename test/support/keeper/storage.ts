@@ -1,11 +1,11 @@
 /** The tree of the Keeper stand-in, with Keeper's own rules for stats, ACLs and null values. */
 
-import { equalIds, Perms, type Acl, type Id } from '../../../src/model/acl.ts';
-import { ErrorCode } from '../../../src/model/error-code.ts';
-import { KeeperError } from '../../../src/model/errors.ts';
-import type { Stat } from '../../../src/model/stat.ts';
-import { EventType } from '../../../src/model/watch.ts';
-import { formatSequence, isWithin, nodeName, parentPath } from '../../../src/model/zpath.ts';
+import { equalIds, Perms, type Acl, type Id } from '../../../src/core/model/acl.ts';
+import { ErrorCode } from '../../../src/core/model/error-code.ts';
+import { KeeperError } from '../../../src/core/model/errors.ts';
+import type { Stat } from '../../../src/core/model/stat.ts';
+import { EventType } from '../../../src/core/model/watch.ts';
+import { formatSequence, isWithin, nodeName, parentPath } from '../../../src/core/model/zpath.ts';
 import { encodeFlags, type KeeperRelease } from './releases.ts';
 
 export interface KeeperZnode {

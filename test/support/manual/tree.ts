@@ -1,7 +1,7 @@
 /** The nodes and clients that the manual's examples speak of. */
 
 import { connect, CreateMode, type ZooKeeper } from '../../../src/hosts/library/client.ts';
-import { pathLineage } from '../../../src/model/zpath.ts';
+import { pathLineage } from '../../../src/core/model/zpath.ts';
 import { ephemeral, many, node, type Scene } from '../products/scene.ts';
 import { CANAL, WELL } from '../products/trees.ts';
 import { connectRaw, jute } from '../raw-client.ts';

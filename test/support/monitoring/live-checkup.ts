@@ -1,16 +1,16 @@
 /** Runs the check-up on running servers in this process, without building the app. */
 
-import { decodeUtf8 } from '../../../src/base/text.ts';
-import { parseConnectString } from '../../../src/client/connect-string.ts';
+import { decodeUtf8 } from '../../../src/core/base/text.ts';
+import { parseConnectString } from '../../../src/core/client/connect-string.ts';
 import { connect } from '../../../src/hosts/library/client.ts';
-import { ConnectionLostError } from '../../../src/model/errors.ts';
-import { DEFAULT_RULES } from '../../../src/monitoring/rules/rules.ts';
+import { ConnectionLostError } from '../../../src/core/model/errors.ts';
+import { DEFAULT_RULES } from '../../../src/features/health/core/rules/rules.ts';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
-import { askAll, nothingKept } from '../../../src/services/cluster/cluster-round.ts';
-import { runCheckup } from '../../../src/services/monitoring/run-checkup.ts';
-import type { Asking } from '../../../src/services/sessions/asking.ts';
-import { createCancel, unlessCancelled } from '../../../src/tasks/cancel.ts';
-import { JUTE_MAX_BUFFER_DEFAULT } from '../../../src/wire/framing.ts';
+import { askAll, nothingKept } from '../../../src/app/service/cluster/cluster-round.ts';
+import { runCheckup } from '../../../src/features/health/service/run-checkup.ts';
+import type { Asking } from '../../../src/features/sessions/service/asking.ts';
+import { createCancel, unlessCancelled } from '../../../src/core/tasks/cancel.ts';
+import { JUTE_MAX_BUFFER_DEFAULT } from '../../../src/core/wire/framing.ts';
 import { fourLetterWord } from '../raw-client.ts';
 import { summarizeCheckup } from './simulated-checkup.ts';
 

@@ -1,8 +1,8 @@
 /** A program for bench/monitoring-cost.mjs: 31 days of five simulated servers, up to now. In: a folder and a key. Out: their files, and figures. */
 
-import { DAY, HOUR, MINUTE } from '../../../src/monitoring/units.ts';
+import { DAY, HOUR, MINUTE } from '../../../src/features/health/core/units.ts';
 import { nodeLogFolder } from '../../../src/platform/transfer/log-folder.ts';
-import { StoredTimeline } from '../../../src/services/monitoring/stored-timeline.ts';
+import { StoredTimeline } from '../../../src/features/health/service/stored-timeline.ts';
 import { simulatedMonitor, SimulatedServers } from './simulated-servers.ts';
 
 const [folder = '', key = ''] = process.argv.slice(2);

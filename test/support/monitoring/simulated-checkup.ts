@@ -1,18 +1,18 @@
 /** Runs the real check-up on simulated servers, with a session whose znodes the test provides. */
 
-import type { Clock } from '../../../src/base/clock.ts';
-import type { ZooKeeper } from '../../../src/client/api.ts';
-import type { Checkup } from '../../../src/contract/monitoring.ts';
-import { READ_ACL, type Acl } from '../../../src/model/acl.ts';
-import { deriveCapabilities, type ServerProduct } from '../../../src/model/capabilities.ts';
-import { ErrorCode } from '../../../src/model/error-code.ts';
-import { KeeperError } from '../../../src/model/errors.ts';
-import { DEFAULT_RULES } from '../../../src/monitoring/rules/rules.ts';
-import { reportText } from '../../../src/monitoring/words/wording.ts';
-import { askAll, nothingKept } from '../../../src/services/cluster/cluster-round.ts';
-import { runCheckup } from '../../../src/services/monitoring/run-checkup.ts';
-import type { Asking } from '../../../src/services/sessions/asking.ts';
-import { createCancel } from '../../../src/tasks/cancel.ts';
+import type { Clock } from '../../../src/core/base/clock.ts';
+import type { ZooKeeper } from '../../../src/core/client/api.ts';
+import type { Checkup } from '../../../src/features/health/contract.ts';
+import { READ_ACL, type Acl } from '../../../src/core/model/acl.ts';
+import { deriveCapabilities, type ServerProduct } from '../../../src/core/model/capabilities.ts';
+import { ErrorCode } from '../../../src/core/model/error-code.ts';
+import { KeeperError } from '../../../src/core/model/errors.ts';
+import { DEFAULT_RULES } from '../../../src/features/health/core/rules/rules.ts';
+import { reportText } from '../../../src/features/health/core/messages/wording.ts';
+import { askAll, nothingKept } from '../../../src/app/service/cluster/cluster-round.ts';
+import { runCheckup } from '../../../src/features/health/service/run-checkup.ts';
+import type { Asking } from '../../../src/features/sessions/service/asking.ts';
+import { createCancel } from '../../../src/core/tasks/cancel.ts';
 import { simulatedMonitor, type SimulatedServers } from './simulated-servers.ts';
 
 export interface CheckupScene {

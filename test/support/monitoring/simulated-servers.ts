@@ -1,14 +1,14 @@
 /** Servers that exist only as their answers to four-letter words: counters that run with a clock, at rates that a test sets. */
 
-import type { Clock } from '../../../src/base/clock.ts';
-import { silentLogger } from '../../../src/base/logger.ts';
-import type { ZooKeeper } from '../../../src/client/api.ts';
-import { ConnectionLostError } from '../../../src/model/errors.ts';
-import { DEFAULT_RULES } from '../../../src/monitoring/rules/rules.ts';
-import { askAll, nothingKept } from '../../../src/services/cluster/cluster-round.ts';
-import { Monitor, type Outcome } from '../../../src/services/monitoring/monitor.ts';
-import type { MonitorTarget } from '../../../src/services/monitoring/target.ts';
-import { createCancel } from '../../../src/tasks/cancel.ts';
+import type { Clock } from '../../../src/core/base/clock.ts';
+import { silentLogger } from '../../../src/core/base/logger.ts';
+import type { ZooKeeper } from '../../../src/core/client/api.ts';
+import { ConnectionLostError } from '../../../src/core/model/errors.ts';
+import { DEFAULT_RULES } from '../../../src/features/health/core/rules/rules.ts';
+import { askAll, nothingKept } from '../../../src/app/service/cluster/cluster-round.ts';
+import { Monitor, type Outcome } from '../../../src/features/health/service/monitor.ts';
+import type { MonitorTarget } from '../../../src/features/health/service/target.ts';
+import { createCancel } from '../../../src/core/tasks/cancel.ts';
 
 export class SimulatedServer {
   state: 'up' | 'down' | 'timesOut' | 'hangs' | 'looking' = 'up';

@@ -1,4 +1,4 @@
-import type { LensReport } from '../../../src/contract/lenses.ts';
+import type { LensReport } from '../../../src/features/lenses/contract.ts';
 
 /** The sorted codes of a report's warnings and errors. A product that was not recognised counts as a problem. */
 export function listProblems(report: LensReport | null): string[] {

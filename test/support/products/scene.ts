@@ -1,11 +1,11 @@
 /** Trees of products as data: read in memory by lenses, or planted on a server. */
 
 import { readFileSync } from 'node:fs';
-import type { LensSource, Owner } from '../../../src/lenses/kit/reader.ts';
-import { ErrorCode } from '../../../src/model/error-code.ts';
-import { KeeperError } from '../../../src/model/errors.ts';
-import type { Stat } from '../../../src/model/stat.ts';
-import { isWithin, nodeName, parentPath, pathLineage } from '../../../src/model/zpath.ts';
+import type { LensSource, Owner } from '../../../src/features/lenses/core/kit/reader.ts';
+import { ErrorCode } from '../../../src/core/model/error-code.ts';
+import { KeeperError } from '../../../src/core/model/errors.ts';
+import type { Stat } from '../../../src/core/model/stat.ts';
+import { isWithin, nodeName, parentPath, pathLineage } from '../../../src/core/model/zpath.ts';
 import type { KazooClient } from '../kazoo.ts';
 
 export interface SceneNode {

@@ -4,8 +4,8 @@ import { Command } from 'commander';
 import { vi } from 'vitest';
 import { readCommandLine } from '../../../src/hosts/cli/command-line.ts';
 import * as library from '../../../src/hosts/library/client.ts';
-import { syntaxOf } from '../../../src/services/console/arguments.ts';
-import { ALL_COMMANDS } from '../../../src/services/console/commands/table.ts';
+import { syntaxOf } from '../../../src/features/console/service/arguments.ts';
+import { ALL_COMMANDS } from '../../../src/features/console/service/commands/table.ts';
 
 /** Includes hidden options and aliases, because a renamed flag remains as a hidden alias. */
 export function listCliFacts(): string[] {

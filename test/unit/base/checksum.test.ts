@@ -1,8 +1,8 @@
 import { crc32 as nodeCrc32 } from 'node:zlib';
 import { deflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { adler32, crc32, crc32Text, useCrc32 } from '../../../src/base/checksum.ts';
-import { below, seededRandom } from '../../../src/base/random.ts';
+import { adler32, crc32, crc32Text, useCrc32 } from '../../../src/core/base/checksum.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
 
 /** A zlib stream ends with the Adler-32 of what went in. */
 const nodeAdler32 = (bytes: Uint8Array): number => deflateSync(bytes).readUInt32BE(deflateSync(bytes).length - 4);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { binsOfHashMap, inHashOrder, inOrderOfClone, javaHashOfText } from '../../../src/base/java-hash.ts';
+import { binsOfHashMap, inHashOrder, inOrderOfClone, javaHashOfText } from '../../../src/core/base/java-hash.ts';
 
 describe("the order of Java's hash tables", () => {
   test('hashes text as String.hashCode does', () => {

@@ -1,8 +1,8 @@
 /** Snappy blocks: round trips, blocks made by hand, and damage. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
-import { SNAPPY_BLOCK_BYTES_MAX, snappyPack, snappyUnpack, SnappyError } from '../../../src/base/snappy.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { SNAPPY_BLOCK_BYTES_MAX, snappyPack, snappyUnpack, SnappyError } from '../../../src/core/base/snappy.ts';
 
 const random = seededRandom(5);
 const noise = (length: number, kinds: number): Uint8Array => Uint8Array.from({ length }, () => below(random, kinds));

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../../src/base/random.ts';
-import { decodeUtf8, encodeUtf8, useTextRoutines } from '../../../src/base/text.ts';
+import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import { decodeUtf8, encodeUtf8, useTextRoutines } from '../../../src/core/base/text.ts';
 import { nodeTextRoutines } from '../../../src/platform/runtime/node-text.ts';
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });

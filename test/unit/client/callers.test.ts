@@ -2,10 +2,10 @@
 
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import type { ZooKeeper } from '../../../src/client/api.ts';
-import { Op } from '../../../src/client/op.ts';
-import { ANYONE, OPEN_ACL } from '../../../src/model/acl.ts';
-import { CreateMode } from '../../../src/model/create-mode.ts';
+import type { ZooKeeper } from '../../../src/core/client/api.ts';
+import { Op } from '../../../src/core/client/op.ts';
+import { ANYONE, OPEN_ACL } from '../../../src/core/model/acl.ts';
+import { CreateMode } from '../../../src/core/model/create-mode.ts';
 import { openWorld } from './client-world.ts';
 import { settle } from './fake-clock.ts';
 

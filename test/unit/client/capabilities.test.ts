@@ -1,16 +1,16 @@
 /** How the client identifies a ZooKeeper server, and which requests it then sends. */
 
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/base/text.ts';
-import { compareVersions, deriveCapabilities, readSrvrEvidence } from '../../../src/model/capabilities.ts';
-import { CreateMode } from '../../../src/model/create-mode.ts';
-import { ErrorCode } from '../../../src/model/error-code.ts';
-import { AddWatchMode, EventType } from '../../../src/model/watch.ts';
-import { part, type FramePart } from '../../../src/wire/framing.ts';
-import { operationName } from '../../../src/wire/operations.ts';
-import { StatResponse } from '../../../src/wire/operations/exists.ts';
-import { PathRecord } from '../../../src/wire/operations/get-acl.ts';
-import { GetDataResponse } from '../../../src/wire/operations/get-data.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import { compareVersions, deriveCapabilities, readSrvrEvidence } from '../../../src/core/model/capabilities.ts';
+import { CreateMode } from '../../../src/core/model/create-mode.ts';
+import { ErrorCode } from '../../../src/core/model/error-code.ts';
+import { AddWatchMode, EventType } from '../../../src/core/model/watch.ts';
+import { part, type FramePart } from '../../../src/core/wire/framing.ts';
+import { operationName } from '../../../src/core/wire/operations.ts';
+import { StatResponse } from '../../../src/core/wire/operations/exists.ts';
+import { PathRecord } from '../../../src/core/wire/operations/get-acl.ts';
+import { GetDataResponse } from '../../../src/core/wire/operations/get-data.ts';
 import { openWorld } from './client-world.ts';
 import { settle } from './fake-clock.ts';
 import type { FakeLink } from './fake-net.ts';

@@ -1,8 +1,8 @@
 /** A client in a world that the test holds: fake sockets, a clock that waits, chance from a seed. */
 
-import { seededRandom } from '../../../src/base/random.ts';
-import type { ClientOptions, StateChange, ZooKeeper } from '../../../src/client/api.ts';
-import { connectZooKeeper } from '../../../src/client/connect-zookeeper.ts';
+import { seededRandom } from '../../../src/core/base/random.ts';
+import type { ClientOptions, StateChange, ZooKeeper } from '../../../src/core/client/api.ts';
+import { connectZooKeeper } from '../../../src/core/client/connect-zookeeper.ts';
 import { FakeClock, settle } from './fake-clock.ts';
 import { FakeNet, type FakeLink } from './fake-net.ts';
 

@@ -1,6 +1,6 @@
 /** A clock that only moves when it is told to. Must hold: timers fire in the order of their times, promises run between. */
 
-import type { CancelTimer, Clock } from '../../../src/base/clock.ts';
+import type { CancelTimer, Clock } from '../../../src/core/base/clock.ts';
 
 interface Timer {
   readonly atMs: number;

@@ -3,12 +3,12 @@
  * the server. Must hold: nothing is reported within connect() or after close(), as the interface demands.
  */
 
-import type { Connection, ConnectionEvents, ServerAddress, Transport } from '../../../src/client/transport.ts';
-import { encodeFrame, FrameDecoder, part, type FramePart } from '../../../src/wire/framing.ts';
-import { decode } from '../../../src/wire/jute/encode.ts';
-import { JuteReader } from '../../../src/wire/jute/jute-reader.ts';
-import { ConnectRequest, ConnectResponse } from '../../../src/wire/records/connect.ts';
-import { ReplyHeader, RequestHeader, WatcherEvent, Xid } from '../../../src/wire/records/headers.ts';
+import type { Connection, ConnectionEvents, ServerAddress, Transport } from '../../../src/core/client/transport.ts';
+import { encodeFrame, FrameDecoder, part, type FramePart } from '../../../src/core/wire/framing.ts';
+import { decode } from '../../../src/core/wire/jute/encode.ts';
+import { JuteReader } from '../../../src/core/wire/jute/jute-reader.ts';
+import { ConnectRequest, ConnectResponse } from '../../../src/core/wire/records/connect.ts';
+import { ReplyHeader, RequestHeader, WatcherEvent, Xid } from '../../../src/core/wire/records/headers.ts';
 
 export interface FakeRequest {
   readonly xid: number;

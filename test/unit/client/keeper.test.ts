@@ -1,13 +1,13 @@
 /** The client against the stand-ins for ClickHouse Keeper, over real sockets. */
 
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import type { ClientOptions, WatchedEvent, ZooKeeper } from '../../../src/client/api.ts';
-import { connectZooKeeper } from '../../../src/client/connect-zookeeper.ts';
-import { Op } from '../../../src/client/op.ts';
-import { OPEN_ACL, parseAcl, type Acl } from '../../../src/model/acl.ts';
-import { CreateMode } from '../../../src/model/create-mode.ts';
-import { ErrorCode } from '../../../src/model/error-code.ts';
-import { AddWatchMode, EventType, WatcherType } from '../../../src/model/watch.ts';
+import type { ClientOptions, WatchedEvent, ZooKeeper } from '../../../src/core/client/api.ts';
+import { connectZooKeeper } from '../../../src/core/client/connect-zookeeper.ts';
+import { Op } from '../../../src/core/client/op.ts';
+import { OPEN_ACL, parseAcl, type Acl } from '../../../src/core/model/acl.ts';
+import { CreateMode } from '../../../src/core/model/create-mode.ts';
+import { ErrorCode } from '../../../src/core/model/error-code.ts';
+import { AddWatchMode, EventType, WatcherType } from '../../../src/core/model/watch.ts';
 import { nodeTransport } from '../../../src/platform/network/node-transport.ts';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../src/platform/runtime/node-random.ts';

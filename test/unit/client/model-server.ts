@@ -3,15 +3,15 @@
  * request when the test lets it, and its bytes reach the client when the test lets them: both can be cut off before.
  */
 
-import { encodeFrame, part, type FramePart } from '../../../src/wire/framing.ts';
-import { decode } from '../../../src/wire/jute/encode.ts';
-import { JuteReader } from '../../../src/wire/jute/jute-reader.ts';
-import { PathWatchRequest, StatResponse } from '../../../src/wire/operations/exists.ts';
-import { GetDataResponse } from '../../../src/wire/operations/get-data.ts';
-import { SetDataRequest } from '../../../src/wire/operations/set-data.ts';
-import { SetWatchesRequest } from '../../../src/wire/operations/watches.ts';
-import { ConnectRequest, ConnectResponse } from '../../../src/wire/records/connect.ts';
-import { ReplyHeader, RequestHeader, WatcherEvent } from '../../../src/wire/records/headers.ts';
+import { encodeFrame, part, type FramePart } from '../../../src/core/wire/framing.ts';
+import { decode } from '../../../src/core/wire/jute/encode.ts';
+import { JuteReader } from '../../../src/core/wire/jute/jute-reader.ts';
+import { PathWatchRequest, StatResponse } from '../../../src/core/wire/operations/exists.ts';
+import { GetDataResponse } from '../../../src/core/wire/operations/get-data.ts';
+import { SetDataRequest } from '../../../src/core/wire/operations/set-data.ts';
+import { SetWatchesRequest } from '../../../src/core/wire/operations/watches.ts';
+import { ConnectRequest, ConnectResponse } from '../../../src/core/wire/records/connect.ts';
+import { ReplyHeader, RequestHeader, WatcherEvent } from '../../../src/core/wire/records/headers.ts';
 import type { FakeLink, FakeNet } from './fake-net.ts';
 
 interface Node {

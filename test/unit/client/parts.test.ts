@@ -1,21 +1,21 @@
 /** The client's small parts, each by itself. */
 
 import { describe, expect, test } from 'vitest';
-import { InvariantError } from '../../../src/base/invariant.ts';
-import { seededRandom } from '../../../src/base/random.ts';
-import { opsWithChroot, resultsWithoutChroot, withChroot, withoutChroot } from '../../../src/client/chroot.ts';
-import { Call } from '../../../src/client/call.ts';
-import { DELETE } from '../../../src/client/call-kinds.ts';
-import { Fifo } from '../../../src/client/fifo.ts';
-import { HostList } from '../../../src/client/host-list.ts';
-import { PendingCalls } from '../../../src/client/pending.ts';
-import { requestFrame } from '../../../src/client/request-frame.ts';
-import { checkMove, isEnded, type Phase } from '../../../src/client/session-phase.ts';
-import { renewalBatches } from '../../../src/client/watch-renewal.ts';
-import { ZkWatchManager } from '../../../src/client/zk-watch-manager.ts';
-import { UsageError, WireError } from '../../../src/model/errors.ts';
-import { EventType, WatcherType } from '../../../src/model/watch.ts';
-import { nullableUstring } from '../../../src/wire/jute/codec.ts';
+import { InvariantError } from '../../../src/core/base/invariant.ts';
+import { seededRandom } from '../../../src/core/base/random.ts';
+import { opsWithChroot, resultsWithoutChroot, withChroot, withoutChroot } from '../../../src/core/client/chroot.ts';
+import { Call } from '../../../src/core/client/call.ts';
+import { DELETE } from '../../../src/core/client/call-kinds.ts';
+import { Fifo } from '../../../src/core/client/fifo.ts';
+import { HostList } from '../../../src/core/client/host-list.ts';
+import { PendingCalls } from '../../../src/core/client/pending.ts';
+import { requestFrame } from '../../../src/core/client/request-frame.ts';
+import { checkMove, isEnded, type Phase } from '../../../src/core/client/session-phase.ts';
+import { renewalBatches } from '../../../src/core/client/watch-renewal.ts';
+import { ZkWatchManager } from '../../../src/core/client/zk-watch-manager.ts';
+import { UsageError, WireError } from '../../../src/core/model/errors.ts';
+import { EventType, WatcherType } from '../../../src/core/model/watch.ts';
+import { nullableUstring } from '../../../src/core/wire/jute/codec.ts';
 
 describe('the host list', () => {
   const servers = ['a', 'b', 'c'].map((host) => ({ host, port: 1 }));

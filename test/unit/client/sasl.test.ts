@@ -1,12 +1,12 @@
 /** Logging in on each connection, before anything else is said; that real servers take it is in test/interop/server-sasl.test.ts. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../src/base/random.ts';
-import { digestMd5Login, type SaslLogin, type SaslStep } from '../../../src/client/sasl.ts';
-import { AuthFailedError } from '../../../src/model/errors.ts';
-import { part } from '../../../src/wire/framing.ts';
-import { SaslToken } from '../../../src/wire/operations/session.ts';
-import { DigestMd5Exchange } from '../../../src/wire/sasl/digest-md5-server.ts';
+import { seededRandom } from '../../../src/core/base/random.ts';
+import { digestMd5Login, type SaslLogin, type SaslStep } from '../../../src/core/client/sasl.ts';
+import { AuthFailedError } from '../../../src/core/model/errors.ts';
+import { part } from '../../../src/core/wire/framing.ts';
+import { SaslToken } from '../../../src/core/wire/operations/session.ts';
+import { DigestMd5Exchange } from '../../../src/core/wire/sasl/digest-md5-server.ts';
 import { nodeDigests } from '../../../src/platform/runtime/node-digests.ts';
 import { openWorld } from './client-world.ts';
 import { settle } from './fake-clock.ts';

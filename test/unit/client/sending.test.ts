@@ -1,12 +1,12 @@
 /** When requests are written, and that those which share memory arrive whole. */
 
 import { describe, expect, test } from 'vitest';
-import { joinBytes } from '../../../src/base/bytes.ts';
-import { BUSY_FROM, HOLD_MS } from '../../../src/client/flusher.ts';
-import { requestFrame } from '../../../src/client/request-frame.ts';
-import { encodeFrame, part } from '../../../src/wire/framing.ts';
-import { buffer, int } from '../../../src/wire/jute/codec.ts';
-import { Op } from '../../../src/wire/operations.ts';
+import { joinBytes } from '../../../src/core/base/bytes.ts';
+import { BUSY_FROM, HOLD_MS } from '../../../src/core/client/flusher.ts';
+import { requestFrame } from '../../../src/core/client/request-frame.ts';
+import { encodeFrame, part } from '../../../src/core/wire/framing.ts';
+import { buffer, int } from '../../../src/core/wire/jute/codec.ts';
+import { Op } from '../../../src/core/wire/operations.ts';
 import { openWorld } from './client-world.ts';
 import { settle } from './fake-clock.ts';
 

@@ -7,18 +7,18 @@ import {
   SessionExpiredError,
   UsageError,
   WireError,
-} from '../../../src/model/errors.ts';
-import { AddWatchMode, EventType } from '../../../src/model/watch.ts';
-import { part, rawPart } from '../../../src/wire/framing.ts';
-import { GetDataResponse } from '../../../src/wire/operations/get-data.ts';
-import { SetWatches2Request, SetWatchesRequest } from '../../../src/wire/operations/watches.ts';
-import { AuthPacket, ErrorResponse } from '../../../src/wire/records/headers.ts';
+} from '../../../src/core/model/errors.ts';
+import { AddWatchMode, EventType } from '../../../src/core/model/watch.ts';
+import { part, rawPart } from '../../../src/core/wire/framing.ts';
+import { GetDataResponse } from '../../../src/core/wire/operations/get-data.ts';
+import { SetWatches2Request, SetWatchesRequest } from '../../../src/core/wire/operations/watches.ts';
+import { AuthPacket, ErrorResponse } from '../../../src/core/wire/records/headers.ts';
 import { openWorld } from './client-world.ts';
 import { settle } from './fake-clock.ts';
-import { seededRandom } from '../../../src/base/random.ts';
+import { seededRandom } from '../../../src/core/base/random.ts';
 import { FakeClock } from './fake-clock.ts';
 import { FakeNet } from './fake-net.ts';
-import { connectZooKeeper } from '../../../src/client/connect-zookeeper.ts';
+import { connectZooKeeper } from '../../../src/core/client/connect-zookeeper.ts';
 
 const stat = {
   czxid: 1n,

@@ -9,11 +9,11 @@
  */
 
 import { expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../../src/base/random.ts';
-import { CancelledError, ZooError } from '../../../src/model/errors.ts';
-import { connectZooKeeper } from '../../../src/client/connect-zookeeper.ts';
-import type { WatchedEvent, ZooKeeper } from '../../../src/client/api.ts';
-import { EventType } from '../../../src/model/watch.ts';
+import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import { CancelledError, ZooError } from '../../../src/core/model/errors.ts';
+import { connectZooKeeper } from '../../../src/core/client/connect-zookeeper.ts';
+import type { WatchedEvent, ZooKeeper } from '../../../src/core/client/api.ts';
+import { EventType } from '../../../src/core/model/watch.ts';
 import { FakeClock, settle } from './fake-clock.ts';
 import { FakeNet } from './fake-net.ts';
 import { ModelServer } from './model-server.ts';

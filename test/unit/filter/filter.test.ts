@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../../src/base/random.ts';
-import { readDate } from '../../../src/filter/amounts.ts';
-import { WORDS, type Filter } from '../../../src/filter/filter.ts';
-import { mayLeadTo, rootOf, verdictOn, type Candidate } from '../../../src/filter/matcher.ts';
-import { offersFor, widerFilter } from '../../../src/filter/offers.ts';
-import { parseFilter } from '../../../src/filter/parse-filter.ts';
-import { quoted } from '../../../src/filter/tokens.ts';
-import { isWithin, pathLineage } from '../../../src/model/zpath.ts';
+import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import { readDate } from '../../../src/core/filter/amounts.ts';
+import { WORDS, type Filter } from '../../../src/core/filter/filter.ts';
+import { mayLeadTo, rootOf, verdictOn, type Candidate } from '../../../src/core/filter/matcher.ts';
+import { offersFor, widerFilter } from '../../../src/core/filter/offers.ts';
+import { parseFilter } from '../../../src/core/filter/parse-filter.ts';
+import { quoted } from '../../../src/core/filter/tokens.ts';
+import { isWithin, pathLineage } from '../../../src/core/model/zpath.ts';
 
 const AROUND = {
   nowMs: Date.parse('2026-03-10T12:00Z'),

@@ -1,7 +1,7 @@
 /** Times as people type them, in a zone whose clocks went forward last night. */
 
 import { expect, it } from 'vitest';
-import { readTime } from '../../../src/filter/read-time.ts';
+import { readTime } from '../../../src/core/filter/read-time.ts';
 
 const NOW = Date.parse('2026-03-29T10:00Z');
 const berlin = (atMs: number): number => (atMs < Date.parse('2026-03-29T01:00Z') ? 60 : 120);

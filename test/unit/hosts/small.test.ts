@@ -2,12 +2,12 @@
 
 import { existsSync } from 'node:fs';
 import { expect, describe, test, vi } from 'vitest';
-import { SERVER_VERSION } from '../../../src/ensemble/admin/version.ts';
-import { appFiles } from '../../../src/hosts/app-files.ts';
-import { decodeFrame, encodeFrame } from '../../../src/hosts/message-pack.ts';
-import { ownBytes } from '../../../src/hosts/own-bytes.ts';
-import { logLevelOf, streamLogger } from '../../../src/hosts/stream-logger.ts';
-import { decodeFrame as decodeInView, encodeFrame as encodeInView } from '../../../src/view/api/frames.ts';
+import { SERVER_VERSION } from '../../../src/server/admin/version.ts';
+import { appFiles } from '../../../src/app/node/app-files.ts';
+import { decodeFrame, encodeFrame } from '../../../src/app/node/message-pack.ts';
+import { ownBytes } from '../../../src/app/node/own-bytes.ts';
+import { logLevelOf, streamLogger } from '../../../src/app/node/stream-logger.ts';
+import { decodeFrame as decodeInView, encodeFrame as encodeInView } from '../../../src/app/view/api/frames.ts';
 
 describe('own bytes', () => {
   test('keeps what stands for itself already, and everything around it', () => {

@@ -2,21 +2,21 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { below, seededRandom, shuffled } from '../../../src/base/random.ts';
+import { below, seededRandom, shuffled } from '../../../src/core/base/random.ts';
 import {
   EVENTS_FILE_BYTES_MAX,
   readRecording,
   writeRecording,
   type Recording,
-} from '../../../src/lab/lanes/events-file.ts';
-import { gistOf, gistOfStep } from '../../../src/lab/lanes/gist.ts';
-import { labelWidth, layOut } from '../../../src/lab/lanes/layout.ts';
-import { marksOf } from '../../../src/lab/lanes/marks.ts';
-import { loggedBy, serversAfter } from '../../../src/lab/lanes/past.ts';
-import { en } from '../../../src/lab/words/en.ts';
-import { Narrator } from '../../../src/lab/words/narrator.ts';
-import { zhCn } from '../../../src/lab/words/zh-cn.ts';
-import type { LabEvent } from '../../../src/model/server-events.ts';
+} from '../../../src/features/lab/core/timeline/events-file.ts';
+import { gistOf, gistOfStep } from '../../../src/features/lab/core/timeline/gist.ts';
+import { labelWidth, layOut } from '../../../src/features/lab/core/timeline/layout.ts';
+import { marksOf } from '../../../src/features/lab/core/timeline/marks.ts';
+import { loggedBy, serversAfter } from '../../../src/features/lab/core/timeline/past.ts';
+import { en } from '../../../src/features/lab/core/narration/en.ts';
+import { Narrator } from '../../../src/features/lab/core/narration/narrator.ts';
+import { zhCn } from '../../../src/features/lab/core/narration/zh-cn.ts';
+import type { LabEvent } from '../../../src/core/model/server-events.ts';
 
 const STORED = readFileSync(new URL('../../vectors/stored/f23f796/lab-events.ndjson', import.meta.url), 'utf8');
 const LINES = STORED.trimEnd().split('\n');

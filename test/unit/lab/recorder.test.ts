@@ -1,11 +1,11 @@
 /** What is done by hand, as a script. */
 
 import { expect, test } from 'vitest';
-import { writeScript } from '../../../src/lab/by-hand.ts';
-import { Recorder } from '../../../src/lab/recorder.ts';
-import { parseScript } from '../../../src/lab/script/parse.ts';
-import type { Standing } from '../../../src/lab/standing.ts';
-import type { LabEvent } from '../../../src/model/server-events.ts';
+import { writeScript } from '../../../src/features/lab/core/by-hand.ts';
+import { Recorder } from '../../../src/features/lab/core/recorder.ts';
+import { parseScript } from '../../../src/features/lab/core/script/parse.ts';
+import type { Standing } from '../../../src/features/lab/core/standing.ts';
+import type { LabEvent } from '../../../src/core/model/server-events.ts';
 
 const stage = (...roles: string[]): Standing => ({
   lines: [],

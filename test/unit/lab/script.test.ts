@@ -2,14 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../../src/base/random.ts';
-import { FORMS } from '../../../src/lab/script/forms.ts';
-import { MISTAKES_TOLD, parseScript, readLines, scriptText } from '../../../src/lab/script/parse.ts';
-import { shapeOf } from '../../../src/lab/script/shape.ts';
-import { WALKTHROUGHS } from '../../../src/lab/walkthroughs/walkthroughs.ts';
-import { quoteWord } from '../../../src/model/command-words.ts';
-import type { UsageError } from '../../../src/model/errors.ts';
-import { causeIn } from '../../../src/view/i18n/causes.ts';
+import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import { FORMS } from '../../../src/features/lab/core/script/forms.ts';
+import { MISTAKES_TOLD, parseScript, readLines, scriptText } from '../../../src/features/lab/core/script/parse.ts';
+import { shapeOf } from '../../../src/features/lab/core/script/shape.ts';
+import { WALKTHROUGHS } from '../../../src/features/lab/core/walkthroughs/walkthroughs.ts';
+import { quoteWord } from '../../../src/core/model/command-words.ts';
+import type { UsageError } from '../../../src/core/model/errors.ts';
+import { causeIn } from '../../../src/app/view/i18n/causes.ts';
 
 test('cases, blanks, comments and line ends do not matter', () => {
   expect(

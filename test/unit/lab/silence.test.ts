@@ -1,12 +1,12 @@
 /** `expect … does not say`, on programs whose lines and times the test makes. */
 
 import { expect, test } from 'vitest';
-import { parseScript } from '../../../src/lab/script/parse.ts';
-import { runScript, type StepResult } from '../../../src/services/lab/run-script.ts';
-import { Stage, type StageParts } from '../../../src/services/lab/stage.ts';
-import { Transcript } from '../../../src/services/lab/transcript.ts';
-import { createCancel } from '../../../src/tasks/cancel.ts';
-import { causeIn } from '../../../src/view/i18n/causes.ts';
+import { parseScript } from '../../../src/features/lab/core/script/parse.ts';
+import { runScript, type StepResult } from '../../../src/features/lab/service/run-script.ts';
+import { Stage, type StageParts } from '../../../src/features/lab/service/stage.ts';
+import { Transcript } from '../../../src/features/lab/service/transcript.ts';
+import { createCancel } from '../../../src/core/tasks/cancel.ts';
+import { causeIn } from '../../../src/app/view/i18n/causes.ts';
 import { fakeClock, settle } from '../services/fake-clock.ts';
 
 /** The last step of a script that begins with the programs a and b. @param lines who says what, after how many ms */

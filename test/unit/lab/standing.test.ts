@@ -9,7 +9,7 @@ import {
   obstacleOf,
   reachesQuorum,
   type Standing,
-} from '../../../src/lab/standing.ts';
+} from '../../../src/features/lab/core/standing.ts';
 
 const servers = [
   { id: 1, observer: false, role: 'follower', epoch: 2, zxid: 0x2_0000_0002n },

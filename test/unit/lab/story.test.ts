@@ -1,8 +1,8 @@
 /** The part of a run's story that is told after a failure. */
 
 import { expect, test } from 'vitest';
-import { lastOf, storyOf } from '../../../src/hosts/cli/lab/story.ts';
-import type { OutsideEvent } from '../../../src/model/server-events.ts';
+import { lastOf, storyOf } from '../../../src/features/lab/cli/story.ts';
+import type { OutsideEvent } from '../../../src/core/model/server-events.ts';
 
 const action = (verb: string): OutsideEvent => ({ kind: 'action', verb, parties: ['1'] });
 const said = (client: string, text: string): OutsideEvent => ({ kind: 'said', client, text });

@@ -1,8 +1,8 @@
 /** Reads a tree that changes during the reading, because a lens never gets an atomic view. */
 
-import { BUILT_IN } from '../../../src/lenses/built-in.ts';
-import { BOUNDS, Reader, type LensSource } from '../../../src/lenses/kit/reader.ts';
-import { readProduct } from '../../../src/lenses/read.ts';
+import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
+import { BOUNDS, Reader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readProduct } from '../../../src/features/lenses/core/read.ts';
 import { listProblems } from '../../support/products/problems.ts';
 import { sourceOf, type Scene } from '../../support/products/scene.ts';
 import { ROOTS, type LensId } from '../../support/products/trees.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Lens } from '../../../src/lenses/kit/lens.ts';
-import { BOUNDS, Reader } from '../../../src/lenses/kit/reader.ts';
-import { findingsBy, type FindingTexts } from '../../../src/lenses/kit/report.ts';
-import { readProduct } from '../../../src/lenses/read.ts';
-import type { Confidence } from '../../../src/model/confidence.ts';
+import type { Lens } from '../../../src/features/lenses/core/kit/lens.ts';
+import { BOUNDS, Reader } from '../../../src/features/lenses/core/kit/reader.ts';
+import { findingsBy, type FindingTexts } from '../../../src/features/lenses/core/kit/report.ts';
+import { readProduct } from '../../../src/features/lenses/core/read.ts';
+import type { Confidence } from '../../../src/core/model/confidence.ts';
 import { node, sourceOf } from '../../support/products/scene.ts';
 
 const TEXTS: FindingTexts = {

@@ -1,9 +1,9 @@
 /** The Dubbo lens on planted trees. test/unit/services/coordination/services.test.ts replays the recorded ones. */
 
 import { describe, expect, test } from 'vitest';
-import { dubbo } from '../../../src/lenses/dubbo/lens.ts';
-import { BOUNDS, Reader } from '../../../src/lenses/kit/reader.ts';
-import { readProduct } from '../../../src/lenses/read.ts';
+import { dubbo } from '../../../src/features/lenses/core/dubbo/lens.ts';
+import { BOUNDS, Reader } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readProduct } from '../../../src/features/lenses/core/read.ts';
 import { ephemeral, node, recorded, sourceOf, without, type Scene } from '../../support/products/scene.ts';
 import { BROKEN, dubboUrl, WELL } from '../../support/products/trees.ts';
 import { seen } from './support.ts';

@@ -1,7 +1,7 @@
 /** The HDFS and YARN lenses on trees recorded from Hadoop, and on variations of them. */
 
 import { describe, expect, test } from 'vitest';
-import { MINUTE_MS } from '../../../src/lenses/kit/phrases.ts';
+import { MINUTE_MS } from '../../../src/features/lenses/core/kit/phrases.ts';
 import { ephemeral, many, node, recorded, without, type Scene, type SceneNode } from '../../support/products/scene.ts';
 import { APPS, BROKEN, message } from '../../support/products/trees.ts';
 import { listProblemsDuringChange } from './changing-tree.ts';

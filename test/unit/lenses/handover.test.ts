@@ -1,9 +1,9 @@
 /** A leader's znode is missing for a moment during every planned handover. */
 
 import { describe, expect, test } from 'vitest';
-import { BUILT_IN } from '../../../src/lenses/built-in.ts';
-import { BOUNDS, Reader, type LensSource } from '../../../src/lenses/kit/reader.ts';
-import { readProduct } from '../../../src/lenses/read.ts';
+import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
+import { BOUNDS, Reader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readProduct } from '../../../src/features/lenses/core/read.ts';
 import { listProblems } from '../../support/products/problems.ts';
 import { recorded, sourceOf, without } from '../../support/products/scene.ts';
 

@@ -1,10 +1,10 @@
 /** The HBase lens on trees recorded from HBase, and on variations of them. */
 
 import { expect, test } from 'vitest';
-import { explainNode } from '../../../src/lenses/explain.ts';
-import { findUsual } from '../../../src/lenses/find.ts';
-import { hbase } from '../../../src/lenses/hbase/lens.ts';
-import { BOUNDS, Reader } from '../../../src/lenses/kit/reader.ts';
+import { explainNode } from '../../../src/features/lenses/core/explain.ts';
+import { findUsual } from '../../../src/features/lenses/core/find.ts';
+import { hbase } from '../../../src/features/lenses/core/hbase/lens.ts';
+import { BOUNDS, Reader } from '../../../src/features/lenses/core/kit/reader.ts';
 import { listProblems } from '../../support/products/problems.ts';
 import { node, NOW_MS, recorded, sourceOf, without, type Scene } from '../../support/products/scene.ts';
 import { reportOf, seen } from './support.ts';

@@ -1,10 +1,10 @@
 /** The Patroni lens on trees that Patroni wrote, and on variations of them. */
 
 import { describe, expect, it } from 'vitest';
-import { BUILT_IN } from '../../../src/lenses/built-in.ts';
-import { findUsual } from '../../../src/lenses/find.ts';
-import { BOUNDS, Reader } from '../../../src/lenses/kit/reader.ts';
-import { readProduct } from '../../../src/lenses/read.ts';
+import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
+import { findUsual } from '../../../src/features/lenses/core/find.ts';
+import { BOUNDS, Reader } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readProduct } from '../../../src/features/lenses/core/read.ts';
 import { node, recorded, sourceOf, without, type Scene } from '../../support/products/scene.ts';
 import { seen } from './support.ts';
 

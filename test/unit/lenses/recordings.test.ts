@@ -2,9 +2,9 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { BUILT_IN } from '../../../src/lenses/built-in.ts';
-import { BOUNDS, Reader } from '../../../src/lenses/kit/reader.ts';
-import { readProduct } from '../../../src/lenses/read.ts';
+import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
+import { BOUNDS, Reader } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readProduct } from '../../../src/features/lenses/core/read.ts';
 import { listProblems } from '../../support/products/problems.ts';
 import { recorded, RECORDINGS_FOLDER, sourceOf } from '../../support/products/scene.ts';
 

@@ -1,7 +1,7 @@
 /** The Solr lens, on trees that Solr 9.10 wrote and on variations of them. */
 
 import { describe, expect, test } from 'vitest';
-import { MINUTE_MS } from '../../../src/lenses/kit/phrases.ts';
+import { MINUTE_MS } from '../../../src/features/lenses/core/kit/phrases.ts';
 import { listProblems } from '../../support/products/problems.ts';
 import { ephemeral, many, node, NOW_MS, recorded, without, type Scene } from '../../support/products/scene.ts';
 import { BROKEN, collection, WELL } from '../../support/products/trees.ts';

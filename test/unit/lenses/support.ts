@@ -1,8 +1,8 @@
-import type { LensReport } from '../../../src/contract/lenses.ts';
-import { reportJson } from '../../../src/hosts/cli/lens/lens-text.ts';
-import { BUILT_IN } from '../../../src/lenses/built-in.ts';
-import { BOUNDS, Reader, type Bound } from '../../../src/lenses/kit/reader.ts';
-import { readProduct } from '../../../src/lenses/read.ts';
+import type { LensReport } from '../../../src/features/lenses/contract.ts';
+import { reportJson } from '../../../src/features/lenses/cli/lens-text.ts';
+import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
+import { BOUNDS, Reader, type Bound } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readProduct } from '../../../src/features/lenses/core/read.ts';
 import { sourceOf, type Scene, type SceneOptions } from '../../support/products/scene.ts';
 import { ROOTS, type LensId } from '../../support/products/trees.ts';
 

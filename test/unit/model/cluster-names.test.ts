@@ -1,7 +1,7 @@
 /** Names of servers in a Kubernetes cluster. */
 
 import { expect, test } from 'vitest';
-import { clusterTargets } from '../../../src/model/cluster-names.ts';
+import { clusterTargets } from '../../../src/core/model/cluster-names.ts';
 
 test.each([
   ['zk-cs', 'service /zk-cs, pod /zk-cs'],

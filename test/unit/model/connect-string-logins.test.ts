@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { maskLogins, readConnectString } from '../../../src/model/connect-string.ts';
-import { planImport } from '../../../src/services/profiles/files/import-plan.ts';
+import { maskLogins, readConnectString } from '../../../src/core/model/connect-string.ts';
+import { planImport } from '../../../src/app/service/profiles/files/import-plan.ts';
 
 const LOGINS = [
   'bob:hunter2@host:2181',

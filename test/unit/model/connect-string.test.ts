@@ -1,8 +1,8 @@
 /** Connect strings as people type them. What they mean, and what is refused because it may mean two things. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../../src/base/random.ts';
-import { CONNECT_STRING_MAX, connectProblem, readConnectString } from '../../../src/model/connect-string.ts';
+import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import { CONNECT_STRING_MAX, connectProblem, readConnectString } from '../../../src/core/model/connect-string.ts';
 import { bySuite } from '../../support/soak.ts';
 
 const textOf = (typed: string): string => {

@@ -5,7 +5,7 @@ import {
   type MemberFact,
   type RoundFacts,
   type ServerFact,
-} from '../../../src/model/ensemble-health.ts';
+} from '../../../src/core/model/ensemble-health.ts';
 
 const ROLES = { L: 'leader', F: 'follower', O: 'observer', S: 'standalone', R: 'read-only' } as const;
 const ANSWERS: Readonly<Record<string, Answer>> = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
-import { changedLines } from '../../../src/model/line-diff.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { changedLines } from '../../../src/core/model/line-diff.ts';
 
 const createLines = (length: number, line: (index: number) => string): string[] =>
   Array.from({ length }, (_, index) => line(index));

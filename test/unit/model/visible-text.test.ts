@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
-import { harmless, oneLine, readVisible, visible } from '../../../src/model/visible-text.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { harmless, oneLine, readVisible, visible } from '../../../src/core/model/visible-text.ts';
 
 describe('a name as it is shown', () => {
   test.each([

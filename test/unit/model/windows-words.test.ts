@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { readLines } from '../../../src/lab/script/parse.ts';
-import { splitCommands, type CommandWord } from '../../../src/model/command-words.ts';
-import { toFileName } from '../../../src/model/windows-words.ts';
+import { readLines } from '../../../src/features/lab/core/script/parse.ts';
+import { splitCommands, type CommandWord } from '../../../src/core/model/command-words.ts';
+import { toFileName } from '../../../src/core/model/windows-words.ts';
 
 const { raw } = String;
 const firstWord = (text: string): CommandWord => splitCommands(text).commands[0]?.[0] as CommandWord;

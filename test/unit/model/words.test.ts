@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { equalAcls, formatAcl, formatPerms, OPEN_ACL, parseAcl, parsePerms, Perms } from '../../../src/model/acl.ts';
+import { equalAcls, formatAcl, formatPerms, OPEN_ACL, parseAcl, parsePerms, Perms } from '../../../src/core/model/acl.ts';
 import {
   CONTAINER_OWNER,
   CreateMode,
@@ -12,8 +12,8 @@ import {
   TTL_MS_MAX,
   ttlOf,
   ttlOwner,
-} from '../../../src/model/create-mode.ts';
-import { ErrorCode, errorName, errorText } from '../../../src/model/error-code.ts';
+} from '../../../src/core/model/create-mode.ts';
+import { ErrorCode, errorName, errorText } from '../../../src/core/model/error-code.ts';
 import {
   CancelledError,
   ConnectionLostError,
@@ -21,9 +21,9 @@ import {
   UsageError,
   WireError,
   ZooError,
-} from '../../../src/model/errors.ts';
-import { eventName } from '../../../src/model/watch.ts';
-import { counterOf, epochOf, formatId, makeZxid, parseId } from '../../../src/model/zxid.ts';
+} from '../../../src/core/model/errors.ts';
+import { eventName } from '../../../src/core/model/watch.ts';
+import { counterOf, epochOf, formatId, makeZxid, parseId } from '../../../src/core/model/zxid.ts';
 
 describe('ACLs', () => {
   test('permission letters', () => {

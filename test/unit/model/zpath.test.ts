@@ -9,7 +9,7 @@ import {
   pathLineage,
   pathProblem,
   splitSequence,
-} from '../../../src/model/zpath.ts';
+} from '../../../src/core/model/zpath.ts';
 
 describe('path rules (PathUtils)', () => {
   test.each([

@@ -1,11 +1,11 @@
 /** The usual rules on simulated servers: which alarms come, after how long, in what words. */
 
 import { expect, test } from 'vitest';
-import { valueOf } from '../../../src/monitoring/metrics.ts';
-import { parseRules } from '../../../src/monitoring/rules/rules-file.ts';
-import { pickFigures } from '../../../src/monitoring/sampler.ts';
-import { HOUR, MINUTE } from '../../../src/monitoring/units.ts';
-import { findingText } from '../../../src/monitoring/words/wording.ts';
+import { valueOf } from '../../../src/features/health/core/metrics.ts';
+import { parseRules } from '../../../src/features/health/core/rules/rules-file.ts';
+import { pickFigures } from '../../../src/features/health/core/sampler.ts';
+import { HOUR, MINUTE } from '../../../src/features/health/core/units.ts';
+import { findingText } from '../../../src/features/health/core/messages/wording.ts';
 import { simulatedMonitor, SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
 
 async function scene(count = 3) {

@@ -1,11 +1,11 @@
 /** The evidence rule in Health: a check passes only if it examined something, and a guess is labelled. */
 
 import { describe, expect, test } from 'vitest';
-import { ANYONE, Perms, READ_ACL } from '../../../src/model/acl.ts';
-import { knownFaults } from '../../../src/monitoring/checkup/known-faults.ts';
-import { valueOf } from '../../../src/monitoring/metrics.ts';
-import { FINDINGS } from '../../../src/monitoring/words/findings.ts';
-import { StoredTimeline } from '../../../src/services/monitoring/stored-timeline.ts';
+import { ANYONE, Perms, READ_ACL } from '../../../src/core/model/acl.ts';
+import { knownFaults } from '../../../src/features/health/core/checkup/known-faults.ts';
+import { valueOf } from '../../../src/features/health/core/metrics.ts';
+import { FINDINGS } from '../../../src/features/health/core/messages/findings.ts';
+import { StoredTimeline } from '../../../src/features/health/service/stored-timeline.ts';
 import { simulateCheckup } from '../../support/monitoring/simulated-checkup.ts';
 import { simulatedMonitor, SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
 import { memoryLogs } from '../services/memory-logs.ts';

@@ -1,8 +1,8 @@
 /** Health on simulated ClickHouse Keeper servers, whose replies follow Keeper's FourLetterCommand.cpp. */
 
 import { expect, test } from 'vitest';
-import { findingText } from '../../../src/monitoring/words/wording.ts';
-import { parseConfig } from '../../../src/services/cluster/parse-config.ts';
+import { findingText } from '../../../src/features/health/core/messages/wording.ts';
+import { parseConfig } from '../../../src/app/service/cluster/parse-config.ts';
 import { startKeeper } from '../../support/keeper.ts';
 import { runLiveCheckup } from '../../support/monitoring/live-checkup.ts';
 import { simulateCheckup } from '../../support/monitoring/simulated-checkup.ts';

@@ -1,9 +1,9 @@
 /** Monitoring within the app: its pace, its receivers, its check-up. */
 
 import { expect, test } from 'vitest';
-import type { ProfileDraft } from '../../../src/contract/connections.ts';
-import { DAY, MINUTE } from '../../../src/monitoring/units.ts';
-import { findingText } from '../../../src/monitoring/words/wording.ts';
+import type { ProfileDraft } from '../../../src/app/contract/connections.ts';
+import { DAY, MINUTE } from '../../../src/features/health/core/units.ts';
+import { findingText } from '../../../src/features/health/core/messages/wording.ts';
 import { SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
 import { createHarness } from '../services/harness.ts';
 import { memoryLogs } from '../services/memory-logs.ts';

@@ -6,12 +6,12 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text as readText } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { formatRules, parseRules } from '../../../src/monitoring/rules/rules-file.ts';
-import { findDeliveryFailure } from '../../../src/monitoring/webhooks/response.ts';
-import { parseWebhook } from '../../../src/monitoring/webhooks/webhook.ts';
-import { nodeMessenger } from '../../../src/platform/network/node-messenger.ts';
+import { formatRules, parseRules } from '../../../src/features/health/core/rules/rules-file.ts';
+import { findDeliveryFailure } from '../../../src/features/health/core/webhooks/response.ts';
+import { parseWebhook } from '../../../src/features/health/core/webhooks/webhook.ts';
+import { nodeMessenger } from '../../../src/features/health/node/node-messenger.ts';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
-import { receiversOf, testReceivers } from '../../../src/services/monitoring/outbox.ts';
+import { receiversOf, testReceivers } from '../../../src/features/health/service/outbox.ts';
 
 const NOW_MS = 1_800_000_000_500;
 const TOKEN = '0123456789abcdef';

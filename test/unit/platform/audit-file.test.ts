@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { Logger } from '../../../src/base/logger.ts';
+import type { Logger } from '../../../src/core/base/logger.ts';
 import { openAuditFile } from '../../../src/platform/server/audit-file.ts';
 
 describe('the audit file', () => {

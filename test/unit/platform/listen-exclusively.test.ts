@@ -9,18 +9,18 @@ import { createServer, Server, Socket, type AddressInfo, type ListenOptions, typ
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { silentLogger } from '../../../src/base/logger.ts';
-import { servePage } from '../../../src/hosts/cli/monitoring/follow.ts';
+import { silentLogger } from '../../../src/core/base/logger.ts';
+import { servePage } from '../../../src/features/health/cli/follow.ts';
 import { startWebHost } from '../../../src/hosts/web/web-host.ts';
-import { NodeStageNetwork } from '../../../src/platform/lab/stage-network.ts';
-import { isPortFree } from '../../../src/platform/local-ensemble/ports.ts';
+import { NodeStageNetwork } from '../../../src/features/lab/node/stage-network.ts';
+import { isPortFree } from '../../../src/features/local-ensemble/node/ports.ts';
 import { findProbeTargets, listenExclusively } from '../../../src/platform/network/listen-exclusively.ts';
 import { freeLoopbackPort } from '../../../src/platform/processes/node-processes.ts';
 import { NodeElectionNetwork } from '../../../src/platform/server/node-election-network.ts';
 import { nodeListenHttp } from '../../../src/platform/server/node-http-listener.ts';
 import { nodeListen } from '../../../src/platform/server/node-listener.ts';
 import { nodeQuorumNetwork } from '../../../src/platform/server/node-quorum-network.ts';
-import type { Monitor } from '../../../src/services/monitoring/monitor.ts';
+import type { Monitor } from '../../../src/features/health/service/monitor.ts';
 
 const LOOPBACK = '127.0.0.1';
 const IN_USE = { code: 'EADDRINUSE' };

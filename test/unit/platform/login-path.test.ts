@@ -8,9 +8,9 @@ import {
   waitForLoginPath,
   type LoginPathOptions,
 } from '../../../src/platform/processes/login-path.ts';
-import { kubectlJson } from '../../../src/platform/way/kubernetes/kubectl.ts';
-import { sshHost, sshTunnels } from '../../../src/platform/way/ssh/ssh-route.ts';
-import type { WaySettings } from '../../../src/services/ports.ts';
+import { kubectlJson } from '../../../src/platform/routes/kubernetes/kubectl.ts';
+import { sshHost, sshTunnels } from '../../../src/platform/routes/ssh/ssh-route.ts';
+import type { WaySettings } from '../../../src/app/service/ports.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
 
 const FINDER_PATH = '/usr/bin:/bin:/usr/sbin:/sbin';

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { afterEach, expect, it } from 'vitest';
-import type { ClientSocket, Listener } from '../../../src/ensemble/clients/listener.ts';
+import type { ClientSocket, Listener } from '../../../src/server/clients/listener.ts';
 import { nodeListen } from '../../../src/platform/server/node-listener.ts';
 
 let listener: Listener | null = null;

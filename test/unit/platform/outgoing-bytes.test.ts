@@ -1,6 +1,6 @@
 import { Writable } from 'node:stream';
 import { expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
 import { OutgoingBytes } from '../../../src/platform/server/outgoing-bytes.ts';
 
 /** Like the system, it reads what it was given only when it gets to it. */

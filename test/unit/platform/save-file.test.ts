@@ -4,7 +4,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { nodeConsoleMachine } from '../../../src/platform/console/console-machine.ts';
+import { nodeConsoleMachine } from '../../../src/features/console/node/console-machine.ts';
 
 function setUp(writesToDevices = false) {
   const folder = fs.mkdtempSync(join(tmpdir(), 'zooscope-save-'));

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { toHex } from '../../../src/base/bytes.ts';
+import { toHex } from '../../../src/core/base/bytes.ts';
 import { dataDirectory } from '../../../src/platform/files/data-directory.ts';
 import { askHolderToStop, takeInstanceLock } from '../../../src/platform/files/instance-lock.ts';
 import { nodeHash } from '../../../src/platform/runtime/node-hash.ts';

@@ -6,8 +6,8 @@ import { connect, createServer, type AddressInfo, type Server } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { afterEach, expect, test } from 'vitest';
-import { seededRandom } from '../../../src/base/random.ts';
-import type { WayStep } from '../../../src/client/transport.ts';
+import { seededRandom } from '../../../src/core/base/random.ts';
+import type { WayStep } from '../../../src/core/client/transport.ts';
 import { nodeTransport } from '../../../src/platform/network/node-transport.ts';
 
 const closing: (() => unknown)[] = [];

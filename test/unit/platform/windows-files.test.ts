@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { logFile } from '../../../src/hosts/electron/log-file.ts';
-import { sharedLogFolder } from '../../../src/platform/console/shared-log.ts';
+import { sharedLogFolder } from '../../../src/features/console/node/shared-log.ts';
 import { renameWithRetrySync } from '../../../src/platform/files/rename.ts';
 import { openAuditFile } from '../../../src/platform/server/audit-file.ts';
 import { nodeStorage } from '../../../src/platform/server/node-storage.ts';

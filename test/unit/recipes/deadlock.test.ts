@@ -1,8 +1,8 @@
 /** Rings of clients that wait for each other. */
 
 import { expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
-import { findDeadlocks, type Held } from '../../../src/recipes/deadlock.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { findDeadlocks, type Held } from '../../../src/core/recipes/deadlock.ts';
 
 test('two that want what the other has', () => {
   const locks = [

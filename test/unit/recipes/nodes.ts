@@ -1,8 +1,8 @@
 /** Nodes for recognisers: names, and who made them. */
 
-import { encodeUtf8 } from '../../../src/base/text.ts';
-import type { Stat } from '../../../src/model/stat.ts';
-import type { RecipeNode } from '../../../src/recipes/node.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import type { Stat } from '../../../src/core/model/stat.ts';
+import type { RecipeNode } from '../../../src/core/recipes/node.ts';
 
 const BLANK: Stat = {
   czxid: 0n,

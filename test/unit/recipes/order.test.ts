@@ -1,10 +1,10 @@
 /** By chance: whoever made a node first stands first, whatever the names are and however they are listed. */
 
 import { expect, test } from 'vitest';
-import { below, seededRandom, shuffled, type Random } from '../../../src/base/random.ts';
-import { formatSequence } from '../../../src/model/zpath.ts';
-import type { RecipeNode } from '../../../src/recipes/node.ts';
-import { recognise } from '../../../src/recipes/recognise.ts';
+import { below, seededRandom, shuffled, type Random } from '../../../src/core/base/random.ts';
+import { formatSequence } from '../../../src/core/model/zpath.ts';
+import type { RecipeNode } from '../../../src/core/recipes/node.ts';
+import { recognise } from '../../../src/core/recipes/recognise.ts';
 import { statOf } from './nodes.ts';
 
 const hexOf = (random: Random): string =>

@@ -1,9 +1,9 @@
 /** Each recipe by its nodes: what it is, who has it, who waits. */
 
 import { describe, expect, test } from 'vitest';
-import type { Folder, RecipeNode } from '../../../src/recipes/node.ts';
-import { recognise } from '../../../src/recipes/recognise.ts';
-import { encodeUtf8 } from '../../../src/base/text.ts';
+import type { Folder, RecipeNode } from '../../../src/core/recipes/node.ts';
+import { recognise } from '../../../src/core/recipes/recognise.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
 import { guarded, hex, node, statOf } from './nodes.ts';
 
 /** What is said of a folder, in short. */

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { Perms, type Acl } from '../../../src/model/acl.ts';
-import { digestId } from '../../../src/services/acl/digest.ts';
-import { ipMatches } from '../../../src/model/ip-address.ts';
-import { rightsOf } from '../../../src/model/acl-rights.ts';
+import { Perms, type Acl } from '../../../src/core/model/acl.ts';
+import { digestId } from '../../../src/app/service/acl/digest.ts';
+import { ipMatches } from '../../../src/core/model/ip-address.ts';
+import { rightsOf } from '../../../src/core/model/acl-rights.ts';
 import { createHarness } from './harness.ts';
 
 const entry = (perms: number, scheme: string, id: string): Acl => ({ perms, id: { scheme, id } });

@@ -1,11 +1,11 @@
 /** What lists say of nodes in a line. */
 
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/base/text.ts';
-import { ErrorCode } from '../../../src/model/error-code.ts';
-import { KeeperError } from '../../../src/model/errors.ts';
-import { readBriefs } from '../../../src/services/nodes/brief.ts';
-import type { Source } from '../../../src/services/sources/source.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import { ErrorCode } from '../../../src/core/model/error-code.ts';
+import { KeeperError } from '../../../src/core/model/errors.ts';
+import { readBriefs } from '../../../src/app/service/nodes/brief.ts';
+import type { Source } from '../../../src/app/service/sources/source.ts';
 
 const signal = { aborted: false, addEventListener: () => undefined, removeEventListener: () => undefined } as never;
 

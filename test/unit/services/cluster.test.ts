@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { ServerStatus } from '../../../src/contract/cluster.ts';
-import { parseConfig } from '../../../src/services/cluster/parse-config.ts';
-import { parseMntr, parseSrvr } from '../../../src/services/cluster/parse-srvr.ts';
-import { ConnectionLostError } from '../../../src/model/errors.ts';
+import type { ServerStatus } from '../../../src/app/contract/cluster.ts';
+import { parseConfig } from '../../../src/app/service/cluster/parse-config.ts';
+import { parseMntr, parseSrvr } from '../../../src/app/service/cluster/parse-srvr.ts';
+import { ConnectionLostError } from '../../../src/core/model/errors.ts';
 import { settle } from './fake-clock.ts';
 import { createHarness, type Harness } from './harness.ts';
 
@@ -304,7 +304,7 @@ describe('cluster.watch', () => {
     const h = createHarness();
     answering(h, [['zk1:2181', 'standalone', '0x1']]);
     const connectionId = await h.open({ connectString: 'zk1:2181' });
-    const { createDispatcher } = await import('../../../src/hosts/dispatcher.ts');
+    const { createDispatcher } = await import('../../../src/app/node/dispatcher.ts');
     const other = createDispatcher(h.services);
     await h.call('cluster.watch', { connectionId, on: true });
     await other.call('1', 'cluster.watch', { connectionId, on: true });

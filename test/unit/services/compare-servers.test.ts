@@ -3,7 +3,7 @@ import {
   areCloseToLeader,
   haveDiverged,
   type ServerReport,
-} from '../../../src/services/console/commands/compare-servers.ts';
+} from '../../../src/features/console/service/commands/compare-servers.ts';
 
 /** The first server is the leader. */
 const reports = (product: 'zookeeper' | 'keeper', ...servers: [zxid: bigint, nodeCount: number][]): ServerReport[] =>

@@ -1,9 +1,9 @@
 /** Settings kept as nodes: read at once within a bound, and several written as one act that can be undone as one. */
 
 import { expect, test } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '../../../src/base/text.ts';
-import type { Params, Result } from '../../../src/contract/contract.ts';
-import type { Acl } from '../../../src/model/acl.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../src/core/base/text.ts';
+import type { Params, Result } from '../../../src/app/contract/contract.ts';
+import type { Acl } from '../../../src/core/model/acl.ts';
 import { createHarness, type Harness } from './harness.ts';
 
 const nobody: Acl[] = [{ perms: 31, id: { scheme: 'digest', id: 'bob:x' } }];

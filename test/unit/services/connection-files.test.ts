@@ -2,12 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { direct } from '../../../src/contract/access.ts';
-import { PROFILE_DEFAULTS, type Profile } from '../../../src/contract/connections.ts';
-import { UsageError } from '../../../src/model/errors.ts';
-import type { HomeFolder } from '../../../src/services/access-ports.ts';
-import { draftsToSave, planImport } from '../../../src/services/profiles/files/import-plan.ts';
-import { writeTeamFile } from '../../../src/services/profiles/files/team-file.ts';
+import { direct } from '../../../src/app/contract/access.ts';
+import { PROFILE_DEFAULTS, type Profile } from '../../../src/app/contract/connections.ts';
+import { UsageError } from '../../../src/core/model/errors.ts';
+import type { HomeFolder } from '../../../src/app/service/access-ports.ts';
+import { draftsToSave, planImport } from '../../../src/app/service/profiles/files/import-plan.ts';
+import { writeTeamFile } from '../../../src/app/service/profiles/files/team-file.ts';
 
 const sample = (name: string): string =>
   readFileSync(new URL(`../../vectors/connection-files/${name}`, import.meta.url), 'utf8');

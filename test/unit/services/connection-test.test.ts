@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { ProfileDraft, TestStep } from '../../../src/contract/connections.ts';
-import { Perms } from '../../../src/model/acl.ts';
+import type { ProfileDraft, TestStep } from '../../../src/app/contract/connections.ts';
+import { Perms } from '../../../src/core/model/acl.ts';
 import { settle } from './fake-clock.ts';
 import { createHarness, draftOf, type Harness } from './harness.ts';
 

@@ -1,8 +1,8 @@
 /** The one JSON path parser, and edits that keep all other bytes. */
 
 import { expect, test } from 'vitest';
-import { fieldsAt, parseJson, parseJsonPath } from '../../../src/filter/json-path.ts';
-import { withField, withoutItems } from '../../../src/services/console/json-edits.ts';
+import { fieldsAt, parseJson, parseJsonPath } from '../../../src/core/filter/json-path.ts';
+import { withField, withoutItems } from '../../../src/features/console/service/json-edits.ts';
 
 const set = (text: string, path: string): string | null => withField(text, parseJson(text)!, parseJsonPath(path)!, '7');
 

@@ -1,8 +1,8 @@
 /** Which lines cause the warning about zkCli. test/interop/console-quoting.test.ts compares with the real zkCli. */
 
 import { expect, test } from 'vitest';
-import { splitZkCliLine } from '../../../src/model/zkcli-words.ts';
-import { findZkCliDifferences } from '../../../src/services/console/zkcli-differences.ts';
+import { splitZkCliLine } from '../../../src/features/console/core/zkcli-words.ts';
+import { findZkCliDifferences } from '../../../src/features/console/service/zkcli-differences.ts';
 
 const findKeys = (text: string, isScript: boolean): string[] =>
   findZkCliDifferences(text, isScript).map(({ key, line }) => `${line} ${key}`);

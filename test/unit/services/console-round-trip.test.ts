@@ -2,25 +2,25 @@
 
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
-import { encodeUtf8 } from '../../../src/base/text.ts';
-import { glob, readVisibleGlob } from '../../../src/filter/text-pattern.ts';
-import { quoteFileName } from '../../../src/hosts/cli/shell-quoting.ts';
-import { ANYONE, OPEN_ACL, type Acl } from '../../../src/model/acl.ts';
-import { asCommand } from '../../../src/model/as-command.ts';
-import { splitCommands } from '../../../src/model/command-words.ts';
-import { CreateMode } from '../../../src/model/create-mode.ts';
-import { visible } from '../../../src/model/visible-text.ts';
-import { pathProblem } from '../../../src/model/zpath.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import { glob, readVisibleGlob } from '../../../src/core/filter/text-pattern.ts';
+import { quoteFileName } from '../../../src/app/cli/shell-quoting.ts';
+import { ANYONE, OPEN_ACL, type Acl } from '../../../src/core/model/acl.ts';
+import { asCommand } from '../../../src/core/model/as-command.ts';
+import { splitCommands } from '../../../src/core/model/command-words.ts';
+import { CreateMode } from '../../../src/core/model/create-mode.ts';
+import { visible } from '../../../src/core/model/visible-text.ts';
+import { pathProblem } from '../../../src/core/model/zpath.ts';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
 import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
-import { typedAcl } from '../../../src/services/console/commands/acls.ts';
-import { typedNode, typedValue } from '../../../src/services/console/commands/writing.ts';
-import type { Invocation } from '../../../src/services/console/invocation.ts';
-import type { ConsoleHost, ConsoleOutput } from '../../../src/services/console/ports.ts';
-import { splitByMode } from '../../../src/services/console/quoting.ts';
-import { Shell } from '../../../src/services/console/shell.ts';
-import { commandOfJob } from '../../../src/view/components/console/job-command.ts';
+import { typedAcl } from '../../../src/features/console/service/commands/acls.ts';
+import { typedNode, typedValue } from '../../../src/features/console/service/commands/writing.ts';
+import type { Invocation } from '../../../src/features/console/service/invocation.ts';
+import type { ConsoleHost, ConsoleOutput } from '../../../src/features/console/service/ports.ts';
+import { splitByMode } from '../../../src/features/console/service/quoting.ts';
+import { Shell } from '../../../src/features/console/service/shell.ts';
+import { commandOfJob } from '../../../src/app/view/components/base/job-command.ts';
 
 const PIECES = [
   ...'au0 \'"\\$;#{}[]@-|>=*,:.\n\r\t\0\u00a0\u3000\u202e中😀\ufeff',

@@ -5,17 +5,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, onTestFinished, test } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
 import { readCommandLine } from '../../../src/hosts/cli/command-line.ts';
-import { scriptInput } from '../../../src/hosts/cli/sh/input.ts';
-import { quoteWord, splitCommands } from '../../../src/model/command-words.ts';
-import { sharedLogFolder } from '../../../src/platform/console/shared-log.ts';
-import { Arguments, syntaxOf } from '../../../src/services/console/arguments.ts';
-import { ALL_COMMANDS, commandNamed } from '../../../src/services/console/commands/table.ts';
-import { ENGLISH } from '../../../src/services/console/texts/en.ts';
-import { CHINESE } from '../../../src/services/console/texts/zh-cn.ts';
-import { TypedHistory } from '../../../src/services/console/typed-history.ts';
-import { commandOfJob } from '../../../src/view/components/console/job-command.ts';
+import { scriptInput } from '../../../src/features/console/cli/input.ts';
+import { quoteWord, splitCommands } from '../../../src/core/model/command-words.ts';
+import { sharedLogFolder } from '../../../src/features/console/node/shared-log.ts';
+import { Arguments, syntaxOf } from '../../../src/features/console/service/arguments.ts';
+import { ALL_COMMANDS, commandNamed } from '../../../src/features/console/service/commands/table.ts';
+import { ENGLISH } from '../../../src/features/console/service/texts/en.ts';
+import { CHINESE } from '../../../src/features/console/service/texts/zh-cn.ts';
+import { TypedHistory } from '../../../src/features/console/service/typed-history.ts';
+import { commandOfJob } from '../../../src/app/view/components/base/job-command.ts';
 
 const split = (text: string): string[][] => splitCommands(text).commands.map((words) => words.map((word) => word.text));
 

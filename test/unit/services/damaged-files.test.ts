@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { expect, onTestFinished, test } from 'vitest';
 import { nodeStore } from '../../../src/platform/files/node-store.ts';
-import { openDocument } from '../../../src/services/app/documents.ts';
-import { readProfiles } from '../../../src/services/profiles/profiles-service.ts';
-import { causeIn } from '../../../src/view/i18n/causes.ts';
+import { openDocument } from '../../../src/app/service/app/documents.ts';
+import { readProfiles } from '../../../src/app/service/profiles/profiles-service.ts';
+import { causeIn } from '../../../src/app/view/i18n/causes.ts';
 
 function writeProfiles(content: string | Buffer): string {
   const directory = mkdtempSync(join(tmpdir(), 'zooscope-test-'));

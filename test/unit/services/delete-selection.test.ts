@@ -1,9 +1,9 @@
 /** A deletion takes exactly what was selected and shown, and its result and History entry are true. */
 
 import { describe, expect, test } from 'vitest';
-import type { Params } from '../../../src/contract/contract.ts';
-import { Perms, type Acl } from '../../../src/model/acl.ts';
-import { ConnectionLostError } from '../../../src/model/errors.ts';
+import type { Params } from '../../../src/app/contract/contract.ts';
+import { Perms, type Acl } from '../../../src/core/model/acl.ts';
+import { ConnectionLostError } from '../../../src/core/model/errors.ts';
 import { createHarness } from './harness.ts';
 
 const BOB_ONLY: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:hash' } }];

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { Perms, type Acl } from '../../../src/model/acl.ts';
-import { ConnectionLostError } from '../../../src/model/errors.ts';
+import { Perms, type Acl } from '../../../src/core/model/acl.ts';
+import { ConnectionLostError } from '../../../src/core/model/errors.ts';
 import { settle } from './fake-clock.ts';
 import { createHarness, type Harness } from './harness.ts';
 

@@ -1,9 +1,9 @@
 /** What the ensemble's configuration changes in the list of servers of an open connection, and what it leaves alone. */
 
 import { describe, expect, test } from 'vitest';
-import { formatServer, parseConnectString } from '../../../src/client/connect-string.ts';
-import { direct, type Access } from '../../../src/contract/access.ts';
-import { followServers, membersOf, namesOf } from '../../../src/services/connections/ensemble-servers.ts';
+import { formatServer, parseConnectString } from '../../../src/core/client/connect-string.ts';
+import { direct, type Access } from '../../../src/app/contract/access.ts';
+import { followServers, membersOf, namesOf } from '../../../src/app/service/connections/ensemble-servers.ts';
 import { settle } from './fake-clock.ts';
 import { createHarness, type Harness } from './harness.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { InvariantError } from '../../../src/base/invariant.ts';
-import { HINTS } from '../../../src/contract/hints.ts';
-import { FailureShape } from '../../../src/contract/shapes.ts';
-import { ErrorCode, type ErrorCodeName } from '../../../src/model/error-code.ts';
+import { InvariantError } from '../../../src/core/base/invariant.ts';
+import { HINTS } from '../../../src/app/contract/hints.ts';
+import { FailureShape } from '../../../src/app/contract/shapes.ts';
+import { ErrorCode, type ErrorCodeName } from '../../../src/core/model/error-code.ts';
 import {
   AuthFailedError,
   CancelledError,
@@ -11,8 +11,8 @@ import {
   SessionExpiredError,
   UsageError,
   WireError,
-} from '../../../src/model/errors.ts';
-import { makeFailure, toFailure } from '../../../src/services/failure.ts';
+} from '../../../src/core/model/errors.ts';
+import { makeFailure, toFailure } from '../../../src/app/service/failure.ts';
 import * as v from 'valibot';
 
 describe('toFailure', () => {

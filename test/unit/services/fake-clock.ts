@@ -1,6 +1,6 @@
 /** A clock that stands until a test moves it. Timers fire in the order of their times. */
 
-import type { Clock } from '../../../src/base/clock.ts';
+import type { Clock } from '../../../src/core/base/clock.ts';
 
 export interface FakeClock extends Clock {
   /** Moves time on, firing what is due; lets promises run between the timers. */

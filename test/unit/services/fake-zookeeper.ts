@@ -4,8 +4,8 @@
  */
 
 import { createHash } from 'node:crypto';
-import { Emitter } from '../../../src/base/emitter.ts';
-import { onCancel } from '../../../src/base/signal.ts';
+import { Emitter } from '../../../src/core/base/emitter.ts';
+import { onCancel } from '../../../src/core/base/signal.ts';
 import type {
   CallOptions,
   ClientOptions,
@@ -15,12 +15,12 @@ import type {
   WatchedEvent,
   Watcher,
   ZooKeeper,
-} from '../../../src/client/api.ts';
-import { parseConnectString } from '../../../src/client/connect-string.ts';
-import { OPEN_ACL, Perms, type Acl } from '../../../src/model/acl.ts';
-import { deriveCapabilities, readSrvrEvidence } from '../../../src/model/capabilities.ts';
-import { CreateMode, isEphemeral, isSequential } from '../../../src/model/create-mode.ts';
-import { ErrorCode, errorName } from '../../../src/model/error-code.ts';
+} from '../../../src/core/client/api.ts';
+import { parseConnectString } from '../../../src/core/client/connect-string.ts';
+import { OPEN_ACL, Perms, type Acl } from '../../../src/core/model/acl.ts';
+import { deriveCapabilities, readSrvrEvidence } from '../../../src/core/model/capabilities.ts';
+import { CreateMode, isEphemeral, isSequential } from '../../../src/core/model/create-mode.ts';
+import { ErrorCode, errorName } from '../../../src/core/model/error-code.ts';
 import {
   AuthFailedError,
   CancelledError,
@@ -28,10 +28,10 @@ import {
   SessionExpiredError,
   UsageError,
   type ZooError,
-} from '../../../src/model/errors.ts';
-import type { Stat } from '../../../src/model/stat.ts';
-import { AddWatchMode, EventType, KeeperState } from '../../../src/model/watch.ts';
-import { formatSequence, isWithin, joinPath, nodeName, parentPath } from '../../../src/model/zpath.ts';
+} from '../../../src/core/model/errors.ts';
+import type { Stat } from '../../../src/core/model/stat.ts';
+import { AddWatchMode, EventType, KeeperState } from '../../../src/core/model/watch.ts';
+import { formatSequence, isWithin, joinPath, nodeName, parentPath } from '../../../src/core/model/zpath.ts';
 
 interface FakeNode {
   data: Uint8Array | null;

@@ -2,11 +2,11 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { Emitter } from '../../../src/base/emitter.ts';
-import { seededRandom } from '../../../src/base/random.ts';
-import { silentLogger } from '../../../src/base/logger.ts';
-import type { Transport } from '../../../src/client/transport.ts';
-import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/contract/connections.ts';
+import { Emitter } from '../../../src/core/base/emitter.ts';
+import { seededRandom } from '../../../src/core/base/random.ts';
+import { silentLogger } from '../../../src/core/base/logger.ts';
+import type { Transport } from '../../../src/core/client/transport.ts';
+import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/app/contract/connections.ts';
 import {
   COMMANDS,
   type CommandName,
@@ -14,12 +14,12 @@ import {
   type EventPayload,
   type Params,
   type Result,
-} from '../../../src/contract/contract.ts';
-import type { ApacheFound } from '../../../src/contract/local-ensemble.ts';
-import type { Failure } from '../../../src/contract/shapes.ts';
-import { nodeConsoleMachine } from '../../../src/platform/console/console-machine.ts';
+} from '../../../src/app/contract/contract.ts';
+import type { ApacheFound } from '../../../src/features/local-ensemble/contract.ts';
+import type { Failure } from '../../../src/app/contract/shapes.ts';
+import { nodeConsoleMachine } from '../../../src/features/console/node/console-machine.ts';
 import { nodeDigests } from '../../../src/platform/runtime/node-digests.ts';
-import { createDispatcher, type Dispatcher } from '../../../src/hosts/dispatcher.ts';
+import { createDispatcher, type Dispatcher } from '../../../src/app/node/dispatcher.ts';
 import type {
   AskServer,
   LocalServerExit,
@@ -32,9 +32,9 @@ import type {
   Store,
   Stored,
   StoreName,
-} from '../../../src/services/ports.ts';
-import { createServices, type Services } from '../../../src/services/services.ts';
-import { ConnectionLostError, UsageError } from '../../../src/model/errors.ts';
+} from '../../../src/app/service/ports.ts';
+import { createServices, type Services } from '../../../src/app/service/services.ts';
+import { ConnectionLostError, UsageError } from '../../../src/core/model/errors.ts';
 import * as v from 'valibot';
 import { expect } from 'vitest';
 import { fakeClock, settle, type FakeClock } from './fake-clock.ts';

@@ -1,8 +1,8 @@
 /** The report of a job at its limit. */
 
 import { expect, test } from 'vitest';
-import type { TransferItem } from '../../../src/contract/transfer.ts';
-import { ITEMS_MAX, JobItems } from '../../../src/services/transfer/job-items.ts';
+import type { TransferItem } from '../../../src/app/contract/jobs.ts';
+import { ITEMS_MAX, JobItems } from '../../../src/app/service/jobs/job-items.ts';
 
 test('says when nodes are not listed, also to who asks for failures alone', () => {
   const created = { path: 'a', action: 'create' } as TransferItem;

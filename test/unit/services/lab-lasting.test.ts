@@ -1,7 +1,7 @@
 /** What becomes of local servers when the app ends, and whose servers they are: on fakes of every process. */
 
 import { describe, expect, test } from 'vitest';
-import type { ApacheFound, Lab } from '../../../src/contract/local-ensemble.ts';
+import type { ApacheFound, Lab } from '../../../src/features/local-ensemble/contract.ts';
 import { labOptions } from '../../support/lab-options.ts';
 import { settle } from './fake-clock.ts';
 import { createHarness, memoryStore, type FakeLocalServer, type Harness } from './harness.ts';

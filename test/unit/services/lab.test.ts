@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { CreateMode } from '../../../src/model/create-mode.ts';
-import { UsageError } from '../../../src/model/errors.ts';
-import { parseSampleTree } from '../../../src/services/local-ensemble/sample-tree.ts';
+import { CreateMode } from '../../../src/core/model/create-mode.ts';
+import { UsageError } from '../../../src/core/model/errors.ts';
+import { parseSampleTree } from '../../../src/features/local-ensemble/service/sample-tree.ts';
 import { labOptions } from '../../support/lab-options.ts';
 import { settle } from './fake-clock.ts';
-import type { Lab } from '../../../src/contract/local-ensemble.ts';
+import type { Lab } from '../../../src/features/local-ensemble/contract.ts';
 import { createHarness, draftOf, memoryStore, text, type FakeLocalServer, type Harness } from './harness.ts';
 
 const hash = { sha1: (bytes: Uint8Array) => new Uint8Array(createHash('sha1').update(bytes).digest()) };

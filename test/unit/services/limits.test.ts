@@ -1,10 +1,10 @@
 /** Limits hold also against calls that come at once, when none of them has ended yet. */
 
 import { expect, test } from 'vitest';
-import { CONNECTIONS_MAX } from '../../../src/services/connections/connections-service.ts';
-import { LABS_MAX } from '../../../src/services/local-ensemble/local-ensembles.ts';
-import { FILES_MAX } from '../../../src/services/sources/opened-files.ts';
-import { WATCHES_MAX } from '../../../src/services/watches/watches-service.ts';
+import { CONNECTIONS_MAX } from '../../../src/app/service/connections/connections-service.ts';
+import { LABS_MAX } from '../../../src/features/local-ensemble/service/local-ensembles.ts';
+import { FILES_MAX } from '../../../src/app/service/sources/opened-files.ts';
+import { WATCHES_MAX } from '../../../src/app/service/watches/watches-service.ts';
 import { labOptions } from '../../support/lab-options.ts';
 import { exportOf, record } from '../transfer/memory-export.ts';
 import { createHarness, draftOf, text } from './harness.ts';

@@ -1,9 +1,9 @@
 /** Logs and exports in memory, which can be told to fail. */
 
-import { UsageError } from '../../../src/model/errors.ts';
+import { UsageError } from '../../../src/core/model/errors.ts';
 import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
-import type { ExportFiles, LogFolder, TransferPorts } from '../../../src/services/ports.ts';
-import type { AppendLog, ExportOutput } from '../../../src/transfer/ports.ts';
+import type { ExportFiles, LogFolder, TransferPorts } from '../../../src/app/service/ports.ts';
+import type { AppendLog, ExportOutput } from '../../../src/core/transfer/ports.ts';
 
 export interface MemoryLogs extends LogFolder {
   readonly files: Map<string, string[]>;

@@ -1,7 +1,7 @@
 /** Secrets that a connection needs and that are not stored: asked for before any session is opened. */
 
 import { describe, expect, test } from 'vitest';
-import type { Transport } from '../../../src/client/transport.ts';
+import type { Transport } from '../../../src/core/client/transport.ts';
 import { settle } from './fake-clock.ts';
 import { createHarness, draftOf, type Harness } from './harness.ts';
 

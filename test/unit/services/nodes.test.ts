@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { ConnectionLostError } from '../../../src/model/errors.ts';
-import { ANYONE, Perms, type Acl } from '../../../src/model/acl.ts';
+import { ConnectionLostError } from '../../../src/core/model/errors.ts';
+import { ANYONE, Perms, type Acl } from '../../../src/core/model/acl.ts';
 import { createHarness, text } from './harness.ts';
 
 const readOnlyAcl: Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];

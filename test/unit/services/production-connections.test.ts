@@ -1,10 +1,10 @@
 /** A production mark survives an import, and applies to the same servers under any other name. */
 
 import { describe, expect, test } from 'vitest';
-import { direct, type Access } from '../../../src/contract/access.ts';
-import { PROFILE_DEFAULTS, type Profile } from '../../../src/contract/connections.ts';
-import { planImport } from '../../../src/services/profiles/files/import-plan.ts';
-import { findProductionProfile } from '../../../src/services/profiles/production-match.ts';
+import { direct, type Access } from '../../../src/app/contract/access.ts';
+import { PROFILE_DEFAULTS, type Profile } from '../../../src/app/contract/connections.ts';
+import { planImport } from '../../../src/app/service/profiles/files/import-plan.ts';
+import { findProductionProfile } from '../../../src/app/service/profiles/production-match.ts';
 import { createHarness, draftOf } from './harness.ts';
 
 function profileOf(fields: Partial<Profile>): Profile {

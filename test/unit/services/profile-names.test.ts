@@ -1,9 +1,9 @@
 /** Saved connections by their names, and by what they reach. */
 
 import { describe, expect, test } from 'vitest';
-import { direct, type Access } from '../../../src/contract/access.ts';
-import { PROFILE_DEFAULTS, type Profile } from '../../../src/contract/connections.ts';
-import { profileByName, profileReaching } from '../../../src/services/profiles/by-name.ts';
+import { direct, type Access } from '../../../src/app/contract/access.ts';
+import { PROFILE_DEFAULTS, type Profile } from '../../../src/app/contract/connections.ts';
+import { profileByName, profileReaching } from '../../../src/app/service/profiles/by-name.ts';
 
 const profile = (name: string, more: Partial<Profile> = {}): Profile => ({
   ...PROFILE_DEFAULTS,

@@ -1,7 +1,7 @@
 /** A node gets another name: all of it in one transaction, or nothing. */
 
 import { expect, test } from 'vitest';
-import { Perms, type Acl } from '../../../src/model/acl.ts';
+import { Perms, type Acl } from '../../../src/core/model/acl.ts';
 import { createHarness, type Harness } from './harness.ts';
 
 const readers: Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { groupByAcl } from '../../../src/services/acl/scan-acls.ts';
-import type { SourceEntry } from '../../../src/transfer/source.ts';
+import { groupByAcl } from '../../../src/app/service/acl/scan-acls.ts';
+import type { SourceEntry } from '../../../src/core/transfer/source.ts';
 
 /** Yields one batch of znodes, each readable by the user that `userOf` returns. */
 async function* listZnodes(count: number, userOf: (index: number) => string): AsyncGenerator<SourceEntry[]> {

@@ -1,7 +1,7 @@
 /** What is saved for an open connection, and what its session costs to replace. */
 
 import { describe, expect, test } from 'vitest';
-import type { ProfileDraft } from '../../../src/contract/connections.ts';
+import type { ProfileDraft } from '../../../src/app/contract/connections.ts';
 import { settle } from './fake-clock.ts';
 import { createHarness, type Harness } from './harness.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Perms, type Acl } from '../../../src/model/acl.ts';
+import { Perms, type Acl } from '../../../src/core/model/acl.ts';
 import { settle } from './fake-clock.ts';
 import { namesVector } from './fake-zookeeper.ts';
 import { createHarness } from './harness.ts';

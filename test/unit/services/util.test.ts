@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { CancelledError } from '../../../src/model/errors.ts';
-import { toBase64 } from '../../../src/base/base64.ts';
-import { createCancel, pause, withTimeout } from '../../../src/tasks/cancel.ts';
-import { mapPooled } from '../../../src/tasks/pool.ts';
-import { RecentMap } from '../../../src/services/util/recent-map.ts';
-import { Ring } from '../../../src/services/util/ring.ts';
-import { createThrottle } from '../../../src/tasks/throttle.ts';
+import { CancelledError } from '../../../src/core/model/errors.ts';
+import { toBase64 } from '../../../src/core/base/base64.ts';
+import { createCancel, pause, withTimeout } from '../../../src/core/tasks/cancel.ts';
+import { mapPooled } from '../../../src/core/tasks/pool.ts';
+import { RecentMap } from '../../../src/app/service/util/recent-map.ts';
+import { Ring } from '../../../src/app/service/util/ring.ts';
+import { createThrottle } from '../../../src/core/tasks/throttle.ts';
 import { fakeClock, settle } from './fake-clock.ts';
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index);

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { settle } from './fake-clock.ts';
-import { Perms } from '../../../src/model/acl.ts';
+import { Perms } from '../../../src/core/model/acl.ts';
 import { createHarness, text, type Harness } from './harness.ts';
 
 const digestOf = (pair: string): string =>

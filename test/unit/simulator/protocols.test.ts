@@ -1,8 +1,8 @@
 /** The four protocols at every moment of both faults: what the textbooks prove has to come out. */
 
 import { expect, test } from 'vitest';
-import type { ProtocolFault, ProtocolName, ProtocolRun } from '../../../src/contract/comparisons.ts';
-import { runProtocol } from '../../../src/simulator/run-protocol.ts';
+import type { ProtocolFault, ProtocolName, ProtocolRun } from '../../../src/features/comparisons/contract.ts';
+import { runProtocol } from '../../../src/features/comparisons/core/run-protocol.ts';
 
 const everyMoment = (protocol: ProtocolName, fault: ProtocolFault): ProtocolRun[] =>
   Array.from({ length: runProtocol(protocol, fault, null).moments }, (_, at) => runProtocol(protocol, fault, at + 1));

@@ -1,11 +1,11 @@
 /** No default, retry or interruption of a job leaves a znode more accessible than the user asked for. */
 
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/base/text.ts';
-import { grantedPerms } from '../../../src/model/acl-comparison.ts';
-import { ANYONE, Perms } from '../../../src/model/acl.ts';
-import { CancelledError } from '../../../src/model/errors.ts';
-import type { Work } from '../../../src/transfer/api.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import { grantedPerms } from '../../../src/core/model/acl-comparison.ts';
+import { ANYONE, Perms } from '../../../src/core/model/acl.ts';
+import { CancelledError } from '../../../src/core/model/errors.ts';
+import type { Work } from '../../../src/core/transfer/api.ts';
 import { acl, aclAt, ALICE, copyWork, createKeeper, dataAt, SUPER, writeWork } from './acl-support.ts';
 import { fileSide, itemsAt, liveAt, MemoryFile, runJob, startJob } from './engine-support.ts';
 

@@ -1,8 +1,8 @@
 /** Helpers for tests of the ACLs that jobs write. */
 
-import { formatAcl, parseAcl, type Acl, type Id } from '../../../src/model/acl.ts';
-import type { Side, Work } from '../../../src/transfer/api.ts';
-import type { EndpointSource } from '../../../src/transfer/endpoint.ts';
+import { formatAcl, parseAcl, type Acl, type Id } from '../../../src/core/model/acl.ts';
+import type { Side, Work } from '../../../src/core/transfer/api.ts';
+import type { EndpointSource } from '../../../src/core/transfer/endpoint.ts';
 import { FakeKeeper, liveAt, seededRandom } from './engine-support.ts';
 
 export const ALICE: Id = { scheme: 'digest', id: 'alice:hash' };

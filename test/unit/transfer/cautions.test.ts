@@ -1,9 +1,9 @@
 /** What an export says of the secrets that it holds. */
 
 import { expect, test } from 'vitest';
-import { cautionWords } from '../../../src/model/caution-words.ts';
-import { Cautions } from '../../../src/transfer/cautions.ts';
-import type { NodeRecord } from '../../../src/transfer/record.ts';
+import { cautionWords } from '../../../src/core/model/caution-words.ts';
+import { Cautions } from '../../../src/core/transfer/cautions.ts';
+import type { NodeRecord } from '../../../src/core/transfer/record.ts';
 
 test.each([
   ['a', { key: 'secrets', paths: '/app/a' }],

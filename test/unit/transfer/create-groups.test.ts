@@ -1,9 +1,9 @@
 /** Many small new nodes go in groups, and each comes to what it would have come to alone. */
 
 import { expect, test } from 'vitest';
-import { OPEN_ACL, Perms, type Acl } from '../../../src/model/acl.ts';
-import { WINDOW_MAX } from '../../../src/transfer/pace.ts';
-import { ALONE_FIRST } from '../../../src/transfer/write/create-groups.ts';
+import { OPEN_ACL, Perms, type Acl } from '../../../src/core/model/acl.ts';
+import { WINDOW_MAX } from '../../../src/core/transfer/pace.ts';
+import { ALONE_FIRST } from '../../../src/core/transfer/write/create-groups.ts';
 import { FakeKeeper, itemsAt, liveAt, runJob, seededRandom } from './engine-support.ts';
 
 const LEAVES = ALONE_FIRST + 800;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/base/text.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
 import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
-import { EDITED_REASON } from '../../../src/transfer/format/layout.ts';
-import { checkFile } from '../../../src/transfer/format/open.ts';
+import { EDITED_REASON } from '../../../src/core/transfer/format/layout.ts';
+import { checkFile } from '../../../src/core/transfer/format/open.ts';
 import { exportOf, inputOf, record } from './memory-export.ts';
 
 const exportWith = (value: string): string => exportOf([record(''), record('a', { data: encodeUtf8(value) })]).text;

@@ -1,11 +1,11 @@
 /** A person's hand on a running job, and what ends it early: pause, cancel, rate, files and credentials that fail. */
 
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/base/text.ts';
-import { AuthFailedError, UsageError } from '../../../src/model/errors.ts';
-import type { JobProgress } from '../../../src/transfer/api.ts';
-import { Control } from '../../../src/transfer/control.ts';
-import { Meter } from '../../../src/transfer/meter.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import { AuthFailedError, UsageError } from '../../../src/core/model/errors.ts';
+import type { JobProgress } from '../../../src/core/transfer/api.ts';
+import { Control } from '../../../src/core/transfer/control.ts';
+import { Meter } from '../../../src/core/transfer/meter.ts';
 import { fakeClock, settle } from '../services/fake-clock.ts';
 import {
   copyable,

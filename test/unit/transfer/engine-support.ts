@@ -1,16 +1,16 @@
 /** What engine tests share: trees by a seed, logs and files in memory that can be killed, and running a job. */
 
-import { concatBytes } from '../../../src/base/bytes.ts';
-import { below, seededRandom, type Random } from '../../../src/base/random.ts';
-import { OPEN_ACL, type Acl } from '../../../src/model/acl.ts';
-import { CreateMode } from '../../../src/model/create-mode.ts';
-import { joinPath, pathProblem } from '../../../src/model/zpath.ts';
+import { concatBytes } from '../../../src/core/base/bytes.ts';
+import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import { OPEN_ACL, type Acl } from '../../../src/core/model/acl.ts';
+import { CreateMode } from '../../../src/core/model/create-mode.ts';
+import { joinPath, pathProblem } from '../../../src/core/model/zpath.ts';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
 import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
-import type { BeforeImage, Job, JobDeps, JobEnd, JobItem, JobOptions, Work } from '../../../src/transfer/api.ts';
-import type { EndpointSource } from '../../../src/transfer/endpoint.ts';
-import { createJob } from '../../../src/transfer/job.ts';
-import type { AppendLog, ExportInput, ExportOutput } from '../../../src/transfer/ports.ts';
+import type { BeforeImage, Job, JobDeps, JobEnd, JobItem, JobOptions, Work } from '../../../src/core/transfer/api.ts';
+import type { EndpointSource } from '../../../src/core/transfer/endpoint.ts';
+import { createJob } from '../../../src/core/transfer/job.ts';
+import type { AppendLog, ExportInput, ExportOutput } from '../../../src/core/transfer/ports.ts';
 import { FakeKeeper } from './fake-keeper.ts';
 
 const ACLS: readonly (readonly Acl[])[] = [

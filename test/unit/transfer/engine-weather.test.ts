@@ -1,11 +1,11 @@
 /** Jobs in bad weather and after kill -9, by seeds: the end is the same as in calm. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
-import type { Clock } from '../../../src/base/clock.ts';
-import type { Acl } from '../../../src/model/acl.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
+import type { Clock } from '../../../src/core/base/clock.ts';
+import type { Acl } from '../../../src/core/model/acl.ts';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
-import type { JobEnd, Work } from '../../../src/transfer/api.ts';
+import type { JobEnd, Work } from '../../../src/core/transfer/api.ts';
 import {
   copyable,
   fileSide,

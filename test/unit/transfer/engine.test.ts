@@ -1,10 +1,10 @@
 /** Jobs on an ensemble in memory: what each leaves, and what it says. */
 
 import { describe, expect, test } from 'vitest';
-import { decodeUtf8 } from '../../../src/base/text.ts';
-import type { Acl } from '../../../src/model/acl.ts';
-import { CreateMode } from '../../../src/model/create-mode.ts';
-import { checkFile } from '../../../src/transfer/format/open.ts';
+import { decodeUtf8 } from '../../../src/core/base/text.ts';
+import type { Acl } from '../../../src/core/model/acl.ts';
+import { CreateMode } from '../../../src/core/model/create-mode.ts';
+import { checkFile } from '../../../src/core/transfer/format/open.ts';
 import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
 import {
   copyable,
@@ -361,7 +361,7 @@ describe('ACLs', () => {
   });
 
   test('an ACL of masked ids alone, and no identity: the node is not made, and neither is what is below', async () => {
-    const { grantFor } = await import('../../../src/transfer/write/acl-rules.ts');
+    const { grantFor } = await import('../../../src/core/transfer/write/acl-rules.ts');
     const record = {
       path: '',
       kind: 'persistent',

@@ -5,9 +5,9 @@
  */
 
 import { createHash } from 'node:crypto';
-import { Emitter } from '../../../src/base/emitter.ts';
-import { below, type Random } from '../../../src/base/random.ts';
-import { encodeUtf8 } from '../../../src/base/text.ts';
+import { Emitter } from '../../../src/core/base/emitter.ts';
+import { below, type Random } from '../../../src/core/base/random.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
 import type {
   CallOptions,
   ClientState,
@@ -20,22 +20,22 @@ import type {
   StateChange,
   WatchedEvent,
   ZooKeeper,
-} from '../../../src/client/api.ts';
-import { OPEN_ACL, Perms, type Acl, type Id } from '../../../src/model/acl.ts';
-import { deriveCapabilities, type ServerEvidence } from '../../../src/model/capabilities.ts';
-import { CreateMode } from '../../../src/model/create-mode.ts';
-import { ErrorCode } from '../../../src/model/error-code.ts';
+} from '../../../src/core/client/api.ts';
+import { OPEN_ACL, Perms, type Acl, type Id } from '../../../src/core/model/acl.ts';
+import { deriveCapabilities, type ServerEvidence } from '../../../src/core/model/capabilities.ts';
+import { CreateMode } from '../../../src/core/model/create-mode.ts';
+import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import {
   ConnectionLostError,
   KeeperError,
   SessionExpiredError,
   UsageError,
   type ZooError,
-} from '../../../src/model/errors.ts';
-import { ipMatches } from '../../../src/model/ip-address.ts';
-import type { Stat } from '../../../src/model/stat.ts';
-import { joinPath, nodeName, parentPath } from '../../../src/model/zpath.ts';
-import type { EndpointSource } from '../../../src/transfer/endpoint.ts';
+} from '../../../src/core/model/errors.ts';
+import { ipMatches } from '../../../src/core/model/ip-address.ts';
+import type { Stat } from '../../../src/core/model/stat.ts';
+import { joinPath, nodeName, parentPath } from '../../../src/core/model/zpath.ts';
+import type { EndpointSource } from '../../../src/core/transfer/endpoint.ts';
 
 /** The address from which every session connects. */
 export const FAKE_ADDRESS = '127.0.0.1';

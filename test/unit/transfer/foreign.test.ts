@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/base/text.ts';
-import { OPEN_ACL } from '../../../src/model/acl.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import { OPEN_ACL } from '../../../src/core/model/acl.ts';
 import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
-import { bounded } from '../../../src/transfer/foreign/bytes.ts';
-import { zkuiLine } from '../../../src/transfer/foreign/zkui-line.ts';
-import { checkFile } from '../../../src/transfer/format/open.ts';
-import type { NodeRecord } from '../../../src/transfer/record.ts';
-import type { CheckedFile } from '../../../src/transfer/source.ts';
+import { bounded } from '../../../src/core/transfer/foreign/bytes.ts';
+import { zkuiLine } from '../../../src/core/transfer/foreign/zkui-line.ts';
+import { checkFile } from '../../../src/core/transfer/format/open.ts';
+import type { NodeRecord } from '../../../src/core/transfer/record.ts';
+import type { CheckedFile } from '../../../src/core/transfer/source.ts';
 import { inputOf, record } from './memory-export.ts';
 
 const open = (text: string | Uint8Array): Promise<CheckedFile> =>

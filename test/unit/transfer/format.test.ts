@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../src/base/random.ts';
-import { encodeUtf8 } from '../../../src/base/text.ts';
-import { OPEN_ACL } from '../../../src/model/acl.ts';
+import { seededRandom } from '../../../src/core/base/random.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import { OPEN_ACL } from '../../../src/core/model/acl.ts';
 import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
-import { badExport } from '../../../src/transfer/format/layout.ts';
-import { checkFile } from '../../../src/transfer/format/open.ts';
-import { checkExport, ExportReader, readExport } from '../../../src/transfer/format/read.ts';
-import { headerLine, nodeLine } from '../../../src/transfer/format/write.ts';
-import type { NodeRecord } from '../../../src/transfer/record.ts';
+import { badExport } from '../../../src/core/transfer/format/layout.ts';
+import { checkFile } from '../../../src/core/transfer/format/open.ts';
+import { checkExport, ExportReader, readExport } from '../../../src/core/transfer/format/read.ts';
+import { headerLine, nodeLine } from '../../../src/core/transfer/format/write.ts';
+import type { NodeRecord } from '../../../src/core/transfer/record.ts';
 import { exportOf, HEADER, inputOf, randomTree, record } from './memory-export.ts';
 import { bySuite } from '../../support/soak.ts';
 

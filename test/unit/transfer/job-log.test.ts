@@ -1,11 +1,11 @@
 /** What a job writes down, and what is read of it after a crash. */
 
 import { describe, expect, test } from 'vitest';
-import { OPEN_ACL } from '../../../src/model/acl.ts';
-import type { JobItem } from '../../../src/transfer/api.ts';
-import { JobLog, touchOf, type Checkpoint } from '../../../src/transfer/job-log.ts';
-import type { NodeRecord } from '../../../src/transfer/record.ts';
-import { PostStack } from '../../../src/transfer/write/post-stack.ts';
+import { OPEN_ACL } from '../../../src/core/model/acl.ts';
+import type { JobItem } from '../../../src/core/transfer/api.ts';
+import { JobLog, touchOf, type Checkpoint } from '../../../src/core/transfer/job-log.ts';
+import type { NodeRecord } from '../../../src/core/transfer/record.ts';
+import { PostStack } from '../../../src/core/transfer/write/post-stack.ts';
 import { MemoryLog } from './engine-support.ts';
 
 const checkpoint = (at: string | null, more: Partial<Checkpoint> = {}): Checkpoint => ({

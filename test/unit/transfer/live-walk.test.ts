@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
-import { Endpoint } from '../../../src/transfer/endpoint.ts';
-import { compareRelative } from '../../../src/transfer/order.ts';
-import { isLeft, type SourceEntry } from '../../../src/transfer/source.ts';
-import { LiveWalk, type WalkOptions } from '../../../src/transfer/walk/live-walk.ts';
-import { createCancel } from '../../../src/tasks/cancel.ts';
+import { Endpoint } from '../../../src/core/transfer/endpoint.ts';
+import { compareRelative } from '../../../src/core/transfer/order.ts';
+import { isLeft, type SourceEntry } from '../../../src/core/transfer/source.ts';
+import { LiveWalk, type WalkOptions } from '../../../src/core/transfer/walk/live-walk.ts';
+import { createCancel } from '../../../src/core/tasks/cancel.ts';
 import { settle } from '../services/fake-clock.ts';
 import { FakeKeeper, keeperWith, seededRandom } from './engine-support.ts';
 

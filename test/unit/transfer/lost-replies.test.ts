@@ -1,10 +1,10 @@
 /** After a lost reply, a job applies each write at most once, and its journal has the state from before the job. */
 
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/base/text.ts';
-import { OPEN_ACL } from '../../../src/model/acl.ts';
-import type { Work } from '../../../src/transfer/api.ts';
-import { ALONE_FIRST } from '../../../src/transfer/write/create-groups.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import { OPEN_ACL } from '../../../src/core/model/acl.ts';
+import type { Work } from '../../../src/core/transfer/api.ts';
+import { ALONE_FIRST } from '../../../src/core/transfer/write/create-groups.ts';
 import { acl, ALICE, copyWork, createKeeper, dataAt } from './acl-support.ts';
 import { itemsAt, liveAt, runJob } from './engine-support.ts';
 import type { FakeKeeper } from './fake-keeper.ts';

@@ -1,15 +1,15 @@
 /** Exports in memory, and random nodes for them. */
 
-import { below, type Random } from '../../../src/base/random.ts';
-import { encodeUtf8 } from '../../../src/base/text.ts';
-import type { Acl } from '../../../src/model/acl.ts';
-import { pathProblem } from '../../../src/model/zpath.ts';
+import { below, type Random } from '../../../src/core/base/random.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import type { Acl } from '../../../src/core/model/acl.ts';
+import { pathProblem } from '../../../src/core/model/zpath.ts';
 import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
-import type { ExportHeader, ExportTrailer } from '../../../src/transfer/format/layout.ts';
-import { headerLine, nodeLine, trailerLine } from '../../../src/transfer/format/write.ts';
-import { compareRelative } from '../../../src/transfer/order.ts';
-import type { ExportInput } from '../../../src/transfer/ports.ts';
-import type { Kind, NodeRecord } from '../../../src/transfer/record.ts';
+import type { ExportHeader, ExportTrailer } from '../../../src/core/transfer/format/layout.ts';
+import { headerLine, nodeLine, trailerLine } from '../../../src/core/transfer/format/write.ts';
+import { compareRelative } from '../../../src/core/transfer/order.ts';
+import type { ExportInput } from '../../../src/core/transfer/ports.ts';
+import type { Kind, NodeRecord } from '../../../src/core/transfer/record.ts';
 
 export const HEADER: ExportHeader = {
   version: 1,

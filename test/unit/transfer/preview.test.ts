@@ -1,9 +1,9 @@
 /** A preview says what the run does: which nodes, what becomes of them, and where it ends. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../../src/base/random.ts';
-import type { Acl, Id } from '../../../src/model/acl.ts';
-import { POLICIES, type JobItem, type Policy, type Work } from '../../../src/transfer/api.ts';
+import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import type { Acl, Id } from '../../../src/core/model/acl.ts';
+import { POLICIES, type JobItem, type Policy, type Work } from '../../../src/core/transfer/api.ts';
 import { growTree, liveAt, runJob } from './engine-support.ts';
 import { FakeKeeper } from './fake-keeper.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Acl } from '../../../src/model/acl.ts';
-import { differencesOf, type NodeRecord } from '../../../src/transfer/record.ts';
+import type { Acl } from '../../../src/core/model/acl.ts';
+import { differencesOf, type NodeRecord } from '../../../src/core/transfer/record.ts';
 
 const acl = (id: string, perms = 31): readonly Acl[] => [{ perms, id: { scheme: 'digest', id } }];
 const node = (own: readonly Acl[] | null, aclMasked: boolean): NodeRecord => ({

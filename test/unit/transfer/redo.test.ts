@@ -1,11 +1,11 @@
 /** What a second look at a node says, when a reply was lost and others write, too. */
 
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/base/text.ts';
-import { OPEN_ACL, type Acl } from '../../../src/model/acl.ts';
-import type { NodeRecord } from '../../../src/transfer/record.ts';
-import { lookAgain } from '../../../src/transfer/write/redo.ts';
-import type { Act } from '../../../src/transfer/write/step.ts';
+import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import { OPEN_ACL, type Acl } from '../../../src/core/model/acl.ts';
+import type { NodeRecord } from '../../../src/core/transfer/record.ts';
+import { lookAgain } from '../../../src/core/transfer/write/redo.ts';
+import type { Act } from '../../../src/core/transfer/write/step.ts';
 
 const READ: readonly Acl[] = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }];
 function node(data: string, version: number, aversion: number, acl: readonly Acl[] = OPEN_ACL, czxid = 5n): NodeRecord {

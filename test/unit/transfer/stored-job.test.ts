@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseStored } from '../../../src/services/transfer/job-record.ts';
-import { JobLog } from '../../../src/transfer/job-log.ts';
+import { parseStored } from '../../../src/app/service/jobs/job-record.ts';
+import { JobLog } from '../../../src/core/transfer/job-log.ts';
 import { MemoryLog } from './engine-support.ts';
 
 const LOCKOUT = [{ kind: 'lockout', count: 1, paths: ['/a'] }];

@@ -1,12 +1,12 @@
 /** Files that are not UTF-8 are read correctly, reported or refused. They are never garbled silently. */
 
 import { expect, test } from 'vitest';
-import { decodeTextFile, encodeTextFile } from '../../../src/base/text-file.ts';
-import { scriptText } from '../../../src/lab/script/parse.ts';
-import { parseRulesFile } from '../../../src/monitoring/rules/rules-file.ts';
-import { planImport } from '../../../src/services/profiles/files/import-plan.ts';
-import { decodeUnicodeFile, haveLineEndingsChanged, openEditableText } from '../../../src/values/editable-text.ts';
-import { encodeValue } from '../../../src/values/open-value.ts';
+import { decodeTextFile, encodeTextFile } from '../../../src/core/base/text-file.ts';
+import { scriptText } from '../../../src/features/lab/core/script/parse.ts';
+import { parseRulesFile } from '../../../src/features/health/core/rules/rules-file.ts';
+import { planImport } from '../../../src/app/service/profiles/files/import-plan.ts';
+import { decodeUnicodeFile, haveLineEndingsChanged, openEditableText } from '../../../src/core/values/editable-text.ts';
+import { encodeValue } from '../../../src/core/values/open-value.ts';
 
 const gbk = (text: string): Uint8Array => encodeValue(['gbk'], text);
 const latin1 = (text: string): Uint8Array => Buffer.from(text, 'latin1');

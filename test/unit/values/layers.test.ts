@@ -1,11 +1,11 @@
 import { deflateRawSync, deflateSync, gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { concatBytes, equalBytes, fromHex, toHex } from '../../../src/base/bytes.ts';
-import { below, seededRandom } from '../../../src/base/random.ts';
-import { utf8Bytes } from '../../../src/values/charsets/unicode.ts';
-import { LAYERS, LAYER_NAMES, parseLayerNames, type LayerName } from '../../../src/values/layers.ts';
-import { closeValue, encodeValue, inexactLayers, openValue } from '../../../src/values/open-value.ts';
-import { valueText } from '../../../src/values/value-text.ts';
+import { concatBytes, equalBytes, fromHex, toHex } from '../../../src/core/base/bytes.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { utf8Bytes } from '../../../src/core/values/charsets/unicode.ts';
+import { LAYERS, LAYER_NAMES, parseLayerNames, type LayerName } from '../../../src/core/values/layers.ts';
+import { closeValue, encodeValue, inexactLayers, openValue } from '../../../src/core/values/open-value.ts';
+import { valueText } from '../../../src/core/values/value-text.ts';
 import { repetitiveBytes, stateJson } from '../../support/sample-values.ts';
 
 const PACKINGS = LAYER_NAMES.filter((name) => LAYERS[name].kind === 'packing');

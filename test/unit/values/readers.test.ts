@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { fromHex } from '../../../src/base/bytes.ts';
-import { minifyJson } from '../../../src/values/json-text.ts';
-import { readValue, type ReaderName } from '../../../src/values/readers.ts';
+import { fromHex } from '../../../src/core/base/bytes.ts';
+import { minifyJson } from '../../../src/core/values/json-text.ts';
+import { readValue, type ReaderName } from '../../../src/core/values/readers.ts';
 
 const read = (hex: string, chosen?: ReaderName): string | null =>
   minifyJson(readValue(fromHex(hex), chosen)?.text ?? '');

@@ -1,11 +1,11 @@
 /** Changing one digit of a text value changes no other byte. The real editors are tested in interop and e2e. */
 
 import { expect, test } from 'vitest';
-import { decodeUnicodeFile, openEditableText, removeAddedLineEnding } from '../../../src/values/editable-text.ts';
-import { closeValue, encodeValue, openValue } from '../../../src/values/open-value.ts';
-import { protectLeadingMark, restoreLineEndings } from '../../../src/view/editor/monaco-text.ts';
-import { editedWithin } from '../../../src/view/editor/value/layered-value.ts';
-import { editableAsText, fromText, readText } from '../../../src/view/editor/value/text-form.ts';
+import { decodeUnicodeFile, openEditableText, removeAddedLineEnding } from '../../../src/core/values/editable-text.ts';
+import { closeValue, encodeValue, openValue } from '../../../src/core/values/open-value.ts';
+import { protectLeadingMark, restoreLineEndings } from '../../../src/app/view/editor/monaco-text.ts';
+import { editedWithin } from '../../../src/app/view/editor/value/layered-value.ts';
+import { editableAsText, fromText, readText } from '../../../src/app/view/editor/value/text-form.ts';
 import { randomTextValue } from '../../support/text-values.ts';
 
 const VALUES = Array.from({ length: 400 }, (_, seed) => randomTextValue(seed));

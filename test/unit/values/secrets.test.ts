@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { HIDDEN, isSecret, withoutSecrets } from '../../../src/values/secrets.ts';
+import { HIDDEN, isSecret, withoutSecrets } from '../../../src/core/values/secrets.ts';
 
 test('names that are written as one word count, and words that only hold such letters do not', () => {
   expect(

@@ -1,8 +1,8 @@
 /** Values that consist of several frames or members. */
 
 import { describe, expect, test } from 'vitest';
-import { closeValue, encodeValue, openValue } from '../../../src/values/open-value.ts';
-import { valueText } from '../../../src/values/value-text.ts';
+import { closeValue, encodeValue, openValue } from '../../../src/core/values/open-value.ts';
+import { valueText } from '../../../src/core/values/value-text.ts';
 
 function uint32(value: number): Buffer {
   const bytes = Buffer.alloc(4);

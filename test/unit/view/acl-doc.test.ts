@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { AclValue } from '../../../src/contract/nodes.ts';
-import type { Failure } from '../../../src/contract/shapes.ts';
-import { OPEN_ACL, READ_ACL, type Acl } from '../../../src/model/acl.ts';
+import type { AclValue } from '../../../src/app/contract/nodes.ts';
+import type { Failure } from '../../../src/app/contract/shapes.ts';
+import { OPEN_ACL, READ_ACL, type Acl } from '../../../src/core/model/acl.ts';
 import {
   aclAfterRead,
   aclAfterReadFailure,
@@ -9,7 +9,7 @@ import {
   aclEdited,
   NEW_ACL_DOC,
   withSubtreeMode,
-} from '../../../src/view/stores/acl-doc.ts';
+} from '../../../src/app/view/stores/acl-doc.ts';
 
 const valueOf = (acl: readonly Acl[], aversion: number) => ({ acl, stat: { aversion, czxid: 1n } }) as AclValue;
 const loaded = aclAfterRead(NEW_ACL_DOC, valueOf(OPEN_ACL, 0));

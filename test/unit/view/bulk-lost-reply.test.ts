@@ -2,15 +2,15 @@
 
 import { describe, expect, test } from 'vitest';
 import { effectScope } from 'vue';
-import { ConnectionLostError } from '../../../src/model/errors.ts';
-import { ApiError, type Api } from '../../../src/view/api/api-client.ts';
-import { isChanging, valuePreview } from '../../../src/view/components/many/preview-rows.ts';
-import { replacing } from '../../../src/view/editor/value/value-edits.ts';
-import { provideBackend } from '../../../src/view/stores/backend.ts';
-import { createConfigurations } from '../../../src/view/stores/configuration-state.ts';
-import { useMany } from '../../../src/view/stores/many.ts';
-import { createSettingReading, unread } from '../../../src/view/stores/setting-reading.ts';
-import { createSettingWriting } from '../../../src/view/stores/setting-writing.ts';
+import { ConnectionLostError } from '../../../src/core/model/errors.ts';
+import { ApiError, type Api } from '../../../src/app/view/api/api-client.ts';
+import { isChanging, valuePreview } from '../../../src/features/bulk-edit/view/preview-rows.ts';
+import { replacing } from '../../../src/app/view/editor/value/value-edits.ts';
+import { provideBackend } from '../../../src/app/view/stores/backend.ts';
+import { createConfigurations } from '../../../src/features/configuration/view/configuration-state.ts';
+import { useMany } from '../../../src/features/bulk-edit/view/store.ts';
+import { createSettingReading, unread } from '../../../src/features/configuration/view/setting-reading.ts';
+import { createSettingWriting } from '../../../src/features/configuration/view/setting-writing.ts';
 import { settle } from '../services/fake-clock.ts';
 import { createHarness, text } from '../services/harness.ts';
 

@@ -8,8 +8,8 @@ import {
   stillThere,
   toggled,
   type ChosenRows,
-} from '../../../src/view/base/chosen-rows.ts';
-import { together } from '../../../src/view/base/together.ts';
+} from '../../../src/app/view/base/chosen-rows.ts';
+import { together } from '../../../src/app/view/base/together.ts';
 
 const ROWS = ['a', 'b', 'c', 'd', 'e'];
 const names = (chosen: ChosenRows): string[] => [...chosen.names];

@@ -1,12 +1,12 @@
 /** The tables of commands and views: what is read from them holds together. */
 
 import { describe, expect, test } from 'vitest';
-import { canDo, COMMAND_IDS, commandRow, menuGroups } from '../../../src/view/base/commands.ts';
-import { KEY_BINDINGS } from '../../../src/view/base/key-bindings.ts';
-import { closeTab, isView, NO_TABS, openTab } from '../../../src/view/base/tab-set.ts';
-import { VIEWS, viewsOf } from '../../../src/view/components/workbench/views.ts';
-import { nameOfCommand } from '../../../src/view/i18n/command-name.ts';
-import { i18n } from '../../../src/view/i18n/i18n.ts';
+import { canDo, COMMAND_IDS, commandRow, menuGroups } from '../../../src/app/view/base/commands.ts';
+import { KEY_BINDINGS } from '../../../src/app/view/base/key-bindings.ts';
+import { closeTab, isView, NO_TABS, openTab } from '../../../src/app/view/base/tab-set.ts';
+import { VIEWS, viewsOf } from '../../../src/app/view/components/workbench/views.ts';
+import { nameOfCommand } from '../../../src/app/view/i18n/command-name.ts';
+import { i18n } from '../../../src/app/view/i18n/i18n.ts';
 
 describe('commands', () => {
   test('each stands in one menu, once, but for the one that opens them', () => {

@@ -1,9 +1,9 @@
 /** The connection test as the window has it: when it begins by itself, and which servers are worth their lines. */
 
 import { describe, expect, test } from 'vitest';
-import { PROFILE_DEFAULTS, type TestStep } from '../../../src/contract/connections.ts';
-import { isHarmless, isTypedWhole } from '../../../src/view/components/connection/harmless-test.ts';
-import { failedServers, serversOf, verdictOf } from '../../../src/view/components/connection/test-lines.ts';
+import { PROFILE_DEFAULTS, type TestStep } from '../../../src/app/contract/connections.ts';
+import { isHarmless, isTypedWhole } from '../../../src/app/view/components/connection/harmless-test.ts';
+import { failedServers, serversOf, verdictOf } from '../../../src/app/view/components/connection/test-lines.ts';
 
 const step = (
   server: string | null,

@@ -4,8 +4,8 @@ import {
   hasTickAbove,
   isTicked,
   type ChoosableDifference,
-} from '../../../src/view/base/difference-choice.ts';
-import { differenceRows } from '../../../src/view/base/difference-tree.ts';
+} from '../../../src/app/view/base/difference-choice.ts';
+import { differenceRows } from '../../../src/app/view/base/difference-tree.ts';
 
 const item = (path: string, action: string): ChoosableDifference => ({ path, action });
 const ITEMS = [

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { append, EMPTY_LOG, gapBefore, type EntryLog } from '../../../src/view/stores/entry-log.ts';
-import { createEntryTracker } from '../../../src/view/stores/entry-tracker.ts';
-import { totalsOf, type RequestRow } from '../../../src/view/stores/requests.ts';
+import { append, EMPTY_LOG, gapBefore, type EntryLog } from '../../../src/app/view/stores/entry-log.ts';
+import { createEntryTracker } from '../../../src/app/view/stores/entry-tracker.ts';
+import { totalsOf, type RequestRow } from '../../../src/app/view/stores/requests.ts';
 import { settle } from './fake-api.ts';
 
 interface Entry {

@@ -1,9 +1,9 @@
 /** An Api whose answers a test writes down, and whose events a test sends. */
 
-import { ApiError, type Api } from '../../../src/view/api/api-client.ts';
-import type { CommandName, EventName, EventPayload, Params, Result } from '../../../src/contract/contract.ts';
-import type { Failure } from '../../../src/contract/shapes.ts';
-import type { NodeValue } from '../../../src/contract/nodes.ts';
+import { ApiError, type Api } from '../../../src/app/view/api/api-client.ts';
+import type { CommandName, EventName, EventPayload, Params, Result } from '../../../src/app/contract/contract.ts';
+import type { Failure } from '../../../src/app/contract/shapes.ts';
+import type { NodeValue } from '../../../src/app/contract/nodes.ts';
 
 type Answer = (params: never, signal: AbortSignal | undefined) => unknown;
 

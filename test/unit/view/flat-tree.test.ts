@@ -1,9 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
-import { atOnce } from '../../../src/view/base/steps.ts';
-import type { Names } from '../../../src/view/base/tree/names.ts';
-import { FlatTree, NOTE_ROW, type Place } from '../../../src/view/base/tree/flat-tree.ts';
-import type { Note } from '../../../src/view/base/tree/listing.ts';
-import { compareNames, NATURAL } from '../../../src/view/base/tree/name-order.ts';
+import { atOnce } from '../../../src/app/view/base/steps.ts';
+import type { Names } from '../../../src/app/view/base/tree/names.ts';
+import { FlatTree, NOTE_ROW, type Place } from '../../../src/app/view/base/tree/flat-tree.ts';
+import type { Note } from '../../../src/app/view/base/tree/listing.ts';
+import { compareNames, NATURAL } from '../../../src/app/view/base/tree/name-order.ts';
 
 /** The same tree, done the plain way: objects, and every row made anew each time. */
 class Twin {

@@ -1,23 +1,23 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { nextTick, ref, type Ref } from 'vue';
-import type { ClusterStatus, ServerStatus } from '../../../src/contract/cluster.ts';
-import type { ConnectionState } from '../../../src/contract/connections.ts';
-import type { Alarm, MonitorState } from '../../../src/contract/monitoring.ts';
-import type { Lab } from '../../../src/contract/local-ensemble.ts';
-import { findingOf } from '../../../src/monitoring/rules/breaches.ts';
-import { windowShown } from '../../../src/view/base/window-shown.ts';
-import { useHealthText } from '../../../src/view/components/health/use-health-text.ts';
-import { useAppStore } from '../../../src/view/stores/app.ts';
-import { provideBackend } from '../../../src/view/stores/backend.ts';
-import { useClusterStore } from '../../../src/view/stores/cluster.ts';
-import { useConnectionsStore } from '../../../src/view/stores/connections.ts';
-import { useHealthStore } from '../../../src/view/stores/health.ts';
-import { useLocalEnsemblesStore } from '../../../src/view/stores/local-ensembles.ts';
+import type { ClusterStatus, ServerStatus } from '../../../src/app/contract/cluster.ts';
+import type { ConnectionState } from '../../../src/app/contract/connections.ts';
+import type { Alarm, MonitorState } from '../../../src/features/health/contract.ts';
+import type { Lab } from '../../../src/features/local-ensemble/contract.ts';
+import { findingOf } from '../../../src/features/health/core/rules/breaches.ts';
+import { windowShown } from '../../../src/app/view/base/window-shown.ts';
+import { useHealthText } from '../../../src/features/health/view/use-health-text.ts';
+import { useAppStore } from '../../../src/app/view/stores/app.ts';
+import { provideBackend } from '../../../src/app/view/stores/backend.ts';
+import { useClusterStore } from '../../../src/app/view/stores/cluster.ts';
+import { useConnectionsStore } from '../../../src/app/view/stores/connections.ts';
+import { useHealthStore } from '../../../src/features/health/view/status-store.ts';
+import { useLocalEnsemblesStore } from '../../../src/features/local-ensemble/view/store.ts';
 import { fakeCluster } from '../../support/fake-screens.ts';
 import { fakeApi, settle, type FakeApi } from './fake-api.ts';
 
-vi.mock('../../../src/view/base/window-shown.ts', () => ({ windowShown: ref(true) }));
+vi.mock('../../../src/app/view/base/window-shown.ts', () => ({ windowShown: ref(true) }));
 const page = { show: (on: boolean) => void ((windowShown as Ref<boolean>).value = on) };
 
 let api: FakeApi;

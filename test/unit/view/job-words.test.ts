@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { fakeItems, fakeJobs } from '../../support/fake-transfers.ts';
-import { useItemWhat } from '../../../src/view/components/transfer/item-what.ts';
-import { kindOfJob, nodesOfJob, pathsOfJob, routeOfJob } from '../../../src/view/components/transfer/job-words.ts';
-import { useFormat } from '../../../src/view/i18n/use-format.ts';
+import { useItemWhat } from '../../../src/app/view/components/jobs/item-what.ts';
+import { kindOfJob, nodesOfJob, pathsOfJob, routeOfJob } from '../../../src/app/view/components/jobs/job-words.ts';
+import { useFormat } from '../../../src/app/view/i18n/use-format.ts';
 
 const job = (kind: string) => {
   const found = fakeJobs().find((each) => kindOfJob(each) === kind);

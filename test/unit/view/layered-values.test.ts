@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import type { Stat } from '../../../src/model/stat.ts';
-import { encodeValue } from '../../../src/values/open-value.ts';
-import { isChanging, valuePreview } from '../../../src/view/components/many/preview-rows.ts';
-import { packingOf } from '../../../src/values/json-text.ts';
-import { hasJsonTable, jsonTables } from '../../../src/view/editor/value/json-tables.ts';
-import { namesOf, openPreferring, sidesOf } from '../../../src/view/editor/value/layered-value.ts';
-import { replacing } from '../../../src/view/editor/value/value-edits.ts';
-import { kindOfPath, rememberView, rememberedView } from '../../../src/view/stores/value-views.ts';
+import type { Stat } from '../../../src/core/model/stat.ts';
+import { encodeValue } from '../../../src/core/values/open-value.ts';
+import { isChanging, valuePreview } from '../../../src/features/bulk-edit/view/preview-rows.ts';
+import { packingOf } from '../../../src/core/values/json-text.ts';
+import { hasJsonTable, jsonTables } from '../../../src/app/view/editor/value/json-tables.ts';
+import { namesOf, openPreferring, sidesOf } from '../../../src/app/view/editor/value/layered-value.ts';
+import { replacing } from '../../../src/app/view/editor/value/value-edits.ts';
+import { kindOfPath, rememberView, rememberedView } from '../../../src/app/view/stores/value-views.ts';
 
 function storageWith(first: string) {
   let kept = first;

@@ -1,10 +1,10 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { LensReport, Product } from '../../../src/contract/lenses.ts';
-import { useProductStatus } from '../../../src/view/components/lenses/use-product-status.ts';
-import { useAppStore } from '../../../src/view/stores/app.ts';
-import { provideBackend } from '../../../src/view/stores/backend.ts';
-import { useLensesStore } from '../../../src/view/stores/lenses.ts';
+import type { LensReport, Product } from '../../../src/features/lenses/contract.ts';
+import { useProductStatus } from '../../../src/features/lenses/view/use-product-status.ts';
+import { useAppStore } from '../../../src/app/view/stores/app.ts';
+import { provideBackend } from '../../../src/app/view/stores/backend.ts';
+import { useLensesStore } from '../../../src/features/lenses/view/store.ts';
 import { fakeApi } from './fake-api.ts';
 
 const KAFKA: Product = { lens: 'kafka', name: 'Kafka', root: '/kafka', certain: true, brief: '', ordinary: false };

@@ -1,11 +1,11 @@
 /** What the view of locks makes of a report: what a lock is called, what stands first, what a filter finds. */
 
 import { expect, test } from 'vitest';
-import type { Coordination, Participant } from '../../../src/contract/coordination.ts';
-import { inUrgency, isBreakable, lockName, matching } from '../../../src/view/components/locks/lock-rows.ts';
-import { newInstance } from '../../../src/view/components/services/new-instance.ts';
-import { isSecret } from '../../../src/values/secrets.ts';
-import { serviceNames, shareOf } from '../../../src/view/components/services/service-rows.ts';
+import type { Coordination, Participant } from '../../../src/features/coordination/contract.ts';
+import { inUrgency, isBreakable, lockName, matching } from '../../../src/features/coordination/view/locks/lock-rows.ts';
+import { newInstance } from '../../../src/features/coordination/view/services/new-instance.ts';
+import { isSecret } from '../../../src/core/values/secrets.ts';
+import { serviceNames, shareOf } from '../../../src/features/coordination/view/services/service-rows.ts';
 
 const somebody = (who: string, sinceMs: number): Participant => ({
   node: '/x',

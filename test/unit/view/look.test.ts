@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { ref } from 'vue';
-import { useLook } from '../../../src/view/components/node/use-look.ts';
+import { useLook } from '../../../src/app/view/components/node/use-look.ts';
 
 const COMPACT = '{"host":"a, b: c","id":12345678901234567890,"ports":[1,2]}';
 

@@ -1,20 +1,20 @@
-/** The same thing is said and done in one way: "One manner" in src/view/README.md. */
+/** The same thing is said and done in one way: "One manner" in src/app/view/README.md. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { nextTick, ref } from 'vue';
-import type { SpaceReport } from '../../../src/contract/search.ts';
-import { visibleValue } from '../../../src/model/visible-text.ts';
-import { shortestEnd } from '../../../src/view/base/short-names.ts';
-import { NO_TABS, openTab } from '../../../src/view/base/tab-set.ts';
-import { RULES } from '../../../src/monitoring/rules/rules.ts';
-import { nearness, partsOf } from '../../../src/view/components/space/space-rows.ts';
-import { directionOf } from '../../../src/view/components/view/table-rows.ts';
-import { useChosenRows } from '../../../src/view/components/view/use-chosen-rows.ts';
-import { en } from '../../../src/view/i18n/en/index.ts';
-import { useFormat } from '../../../src/view/i18n/use-format.ts';
-import { zhCn } from '../../../src/view/i18n/zh-cn/index.ts';
+import type { SpaceReport } from '../../../src/features/search/contract.ts';
+import { visibleValue } from '../../../src/core/model/visible-text.ts';
+import { shortestEnd } from '../../../src/app/view/base/short-names.ts';
+import { NO_TABS, openTab } from '../../../src/app/view/base/tab-set.ts';
+import { RULES } from '../../../src/features/health/core/rules/rules.ts';
+import { nearness, partsOf } from '../../../src/features/search/view/space/space-rows.ts';
+import { directionOf } from '../../../src/app/view/components/patterns/table-rows.ts';
+import { useChosenRows } from '../../../src/app/view/components/patterns/use-chosen-rows.ts';
+import { en } from '../../../src/app/view/i18n/en/index.ts';
+import { useFormat } from '../../../src/app/view/i18n/use-format.ts';
+import { zhCn } from '../../../src/app/view/i18n/zh-cn/index.ts';
 import { textsOf } from './message-texts.ts';
 
 const VIEW = join(import.meta.dirname, '../../../src/view');

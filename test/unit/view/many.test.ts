@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
-import { parseFilter } from '../../../src/filter/parse-filter.ts';
-import type { Stat } from '../../../src/model/stat.ts';
-import { fuzzyPaths } from '../../../src/view/base/fuzzy-paths.ts';
-import { isChanging, valuePreview } from '../../../src/view/components/many/preview-rows.ts';
-import { foundBy, hitsAsCsv } from '../../../src/view/components/search/hit-rows.ts';
-import { tiled } from '../../../src/view/components/space/tiles.ts';
-import { toShow } from '../../../src/view/components/view/marked-text.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { parseFilter } from '../../../src/core/filter/parse-filter.ts';
+import type { Stat } from '../../../src/core/model/stat.ts';
+import { fuzzyPaths } from '../../../src/app/view/base/fuzzy-paths.ts';
+import { isChanging, valuePreview } from '../../../src/features/bulk-edit/view/preview-rows.ts';
+import { foundBy, hitsAsCsv } from '../../../src/features/search/view/hit-rows.ts';
+import { tiled } from '../../../src/features/search/view/space/tiles.ts';
+import { toShow } from '../../../src/app/view/components/patterns/marked-text.ts';
 import {
   replacing,
   replacingMatches,
   settingField,
   settingProperty,
   type ValueEdit,
-} from '../../../src/view/editor/value/value-edits.ts';
+} from '../../../src/app/view/editor/value/value-edits.ts';
 
 /** The new value, or why it stays. */
 function after(value: string | Uint8Array, edit: ValueEdit | null): string | null {

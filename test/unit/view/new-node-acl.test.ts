@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { CreatePlan } from '../../../src/contract/nodes.ts';
-import { OPEN_ACL, READ_ACL, parseAcl, type Acl } from '../../../src/model/acl.ts';
-import { findPreviousAcl, previewAcl, type AclPreviewInput } from '../../../src/view/components/node/new-node-acl.ts';
+import type { CreatePlan } from '../../../src/app/contract/nodes.ts';
+import { OPEN_ACL, READ_ACL, parseAcl, type Acl } from '../../../src/core/model/acl.ts';
+import { findPreviousAcl, previewAcl, type AclPreviewInput } from '../../../src/app/view/components/node/new-node-acl.ts';
 
 const parse = (text: string): Acl[] => text.split(',').map((entry) => parseAcl(entry) as Acl);
 const PROTECTED = parse('digest:bob:HASH:cdrwa');

@@ -12,7 +12,7 @@ import {
   rebasedOnto,
   reverted,
   sameData,
-} from '../../../src/view/stores/node-doc.ts';
+} from '../../../src/app/view/stores/node-doc.ts';
 import { bytesOf, failed, valueOf } from './fake-api.ts';
 
 const read = (text: string | null, version: number) => afterRead(newDoc('c', '/a'), valueOf(text, version));

@@ -1,9 +1,9 @@
 /** Small pure parts of the node view and the panels. */
 
 import { describe, expect, it } from 'vitest';
-import type { ServerStatus } from '../../../src/contract/cluster.ts';
-import type { AclValue } from '../../../src/contract/nodes.ts';
-import { partToOpen, rememberPart } from '../../../src/view/components/node/last-part.ts';
+import type { ServerStatus } from '../../../src/app/contract/cluster.ts';
+import type { AclValue } from '../../../src/app/contract/nodes.ts';
+import { partToOpen, rememberPart } from '../../../src/app/view/components/node/last-part.ts';
 import {
   isSequentialKind,
   newPathProblem,
@@ -12,8 +12,8 @@ import {
   sequentialPath,
   ttlMsOf,
   typedPath,
-} from '../../../src/view/components/node/new-node.ts';
-import { changedLines } from '../../../src/model/line-diff.ts';
+} from '../../../src/app/view/components/node/new-node.ts';
+import { changedLines } from '../../../src/core/model/line-diff.ts';
 import {
   aclAfterRead,
   aclAfterWrite,
@@ -21,9 +21,9 @@ import {
   aclReverted,
   entriesOf,
   NEW_ACL_DOC,
-} from '../../../src/view/stores/acl-doc.ts';
-import { outliersOf } from '../../../src/view/stores/cluster-outliers.ts';
-import { NODE_KINDS } from '../../../src/view/stores/node-jobs.ts';
+} from '../../../src/app/view/stores/acl-doc.ts';
+import { outliersOf } from '../../../src/app/view/stores/cluster-outliers.ts';
+import { NODE_KINDS } from '../../../src/app/view/stores/node-jobs.ts';
 import { valueOf } from './fake-api.ts';
 
 describe('a new node', () => {

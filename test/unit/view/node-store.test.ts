@@ -1,10 +1,10 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { NodeValue } from '../../../src/contract/nodes.ts';
-import { READ_ACL } from '../../../src/model/acl.ts';
-import { onSettleEdits } from '../../../src/view/base/pending-edits.ts';
-import { provideBackend } from '../../../src/view/stores/backend.ts';
-import { dataOf, useNodeStore } from '../../../src/view/stores/node.ts';
+import type { NodeValue } from '../../../src/app/contract/nodes.ts';
+import { READ_ACL } from '../../../src/core/model/acl.ts';
+import { onSettleEdits } from '../../../src/app/view/base/pending-edits.ts';
+import { provideBackend } from '../../../src/app/view/stores/backend.ts';
+import { dataOf, useNodeStore } from '../../../src/app/view/stores/node.ts';
 import { bytesOf, failed, fakeApi, settle, valueOf, type FakeApi } from './fake-api.ts';
 
 let api: FakeApi;

@@ -1,13 +1,13 @@
 /** What is made of the overview's reading: figures beside the views, and what is worth a look. */
 
 import { expect, test } from 'vitest';
-import type { ServerStatus } from '../../../src/contract/cluster.ts';
-import type { Coordination } from '../../../src/contract/coordination.ts';
-import type { Inhabitant } from '../../../src/contract/overview.ts';
-import { useHealthText } from '../../../src/view/components/health/use-health-text.ts';
-import { heldForGood } from '../../../src/view/components/overview/odd-holders.ts';
-import { viewCounts } from '../../../src/view/components/workbench/view-counts.ts';
-import { newsAfter, sessionsAt } from '../../../src/view/stores/overview.ts';
+import type { ServerStatus } from '../../../src/app/contract/cluster.ts';
+import type { Coordination } from '../../../src/features/coordination/contract.ts';
+import type { Inhabitant } from '../../../src/features/overview/contract.ts';
+import { useHealthText } from '../../../src/features/health/view/use-health-text.ts';
+import { heldForGood } from '../../../src/features/overview/view/odd-holders.ts';
+import { viewCounts } from '../../../src/app/view/components/workbench/view-counts.ts';
+import { newsAfter, sessionsAt } from '../../../src/features/overview/view/store.ts';
 
 const locks = (held: number | null, ephemeral = true): Inhabitant => ({
   kind: 'locks',

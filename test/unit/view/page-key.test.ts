@@ -1,7 +1,7 @@
 /** How a page comes by its key, and what it does where it cannot. */
 
 import { expect, test } from 'vitest';
-import { PageKey, type KeyPage } from '../../../src/view/api/page-key.ts';
+import { PageKey, type KeyPage } from '../../../src/app/view/api/page-key.ts';
 
 interface Made {
   readonly page: KeyPage;

@@ -1,9 +1,9 @@
 /** What Enter does right after the palette was opened, or something was typed into it. */
 
 import { expect, test } from 'vitest';
-import { destroys, firstChosen, paletteOrder } from '../../../src/view/base/palette-order.ts';
-import { en } from '../../../src/view/i18n/en/index.ts';
-import { zhCn } from '../../../src/view/i18n/zh-cn/index.ts';
+import { destroys, firstChosen, paletteOrder } from '../../../src/app/view/base/palette-order.ts';
+import { en } from '../../../src/app/view/i18n/en/index.ts';
+import { zhCn } from '../../../src/app/view/i18n/zh-cn/index.ts';
 
 const ALL = { en: en.command, 'zh-CN': zhCn.command };
 

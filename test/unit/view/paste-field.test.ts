@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { reactive } from 'vue';
-import { PROFILE_DEFAULTS } from '../../../src/contract/connections.ts';
-import { formOf } from '../../../src/view/components/connection/draft-form.ts';
-import { usePasted } from '../../../src/view/components/connection/use-pasted.ts';
+import { PROFILE_DEFAULTS } from '../../../src/app/contract/connections.ts';
+import { formOf } from '../../../src/app/view/components/connection/draft-form.ts';
+import { usePasted } from '../../../src/app/view/components/connection/use-pasted.ts';
 
 const two = 'zk-1:2181,zk-2:2181';
 

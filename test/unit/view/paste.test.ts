@@ -1,9 +1,9 @@
 /** What people paste for the servers of a connection, in the forms in which it comes out of files, terminals and chats. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom, below } from '../../../src/base/random.ts';
-import { readConnectString } from '../../../src/view/base/connect-string.ts';
-import { readPasted } from '../../../src/view/base/paste/read-pasted.ts';
+import { seededRandom, below } from '../../../src/core/base/random.ts';
+import { readConnectString } from '../../../src/app/view/base/connect-string.ts';
+import { readPasted } from '../../../src/app/view/base/paste/read-pasted.ts';
 import { JAAS_PROPERTIES, JAAS_SAMPLES } from '../../support/jaas-samples.ts';
 import { bySuite } from '../../support/soak.ts';
 

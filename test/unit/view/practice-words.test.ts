@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { explanation } from '../../../src/view/components/practice/practice-words.ts';
+import { explanation } from '../../../src/features/playground/view/practice-words.ts';
 
 test('what is explained is what can be seen just then, the crash before all else', () => {
   expect(explanation('lock', [])).toBe('practice.explain.lock.idle');

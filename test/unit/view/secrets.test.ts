@@ -2,10 +2,10 @@
 
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, test, vi } from 'vitest';
-import type { Need } from '../../../src/contract/connections.ts';
-import { ApiError } from '../../../src/view/api/api-client.ts';
-import { provideBackend } from '../../../src/view/stores/backend.ts';
-import { askingForSecrets, useSecretsStore } from '../../../src/view/stores/secrets.ts';
+import type { Need } from '../../../src/app/contract/connections.ts';
+import { ApiError } from '../../../src/app/view/api/api-client.ts';
+import { provideBackend } from '../../../src/app/view/stores/backend.ts';
+import { askingForSecrets, useSecretsStore } from '../../../src/app/view/stores/secrets.ts';
 import { fakeApi, settle, type FakeApi } from './fake-api.ts';
 
 const need = (id: string): Need => ({ id, kind: 'auth', scheme: 'digest', user: id, answered: false });

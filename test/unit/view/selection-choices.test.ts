@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { nodesOfDifference } from '../../../src/view/base/difference-choice.ts';
-import { selectionChoices } from '../../../src/view/base/selection-choices.ts';
+import { nodesOfDifference } from '../../../src/app/view/base/difference-choice.ts';
+import { selectionChoices } from '../../../src/app/view/base/selection-choices.ts';
 
 test('search results are transferred without descendants, and their parents only where missing', () => {
   expect(selectionChoices(['a', 'a/b/c'], false)).toEqual([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isFound, machineOf, machinesOf, sharesOf } from '../../../src/view/components/sessions/session-text.ts';
+import { isFound, machineOf, machinesOf, sharesOf } from '../../../src/features/sessions/view/session-text.ts';
 import { fakeClients } from '../../support/fake-sessions.ts';
 
 const [gone, broker, other] = fakeClients();

@@ -1,17 +1,17 @@
 /** The table of settings and its change set: what is hidden, what differs, and what waits for a decision. */
 
 import { expect, test } from 'vitest';
-import type { Setting } from '../../../src/contract/configuration.ts';
-import { isSecret, withoutSecrets } from '../../../src/values/secrets.ts';
-import { lineOf, matching, rowsOf } from '../../../src/view/components/configuration/setting-rows.ts';
-import { samePathIn } from '../../../src/view/components/configuration/same-path.ts';
+import type { Setting } from '../../../src/features/configuration/contract.ts';
+import { isSecret, withoutSecrets } from '../../../src/core/values/secrets.ts';
+import { lineOf, matching, rowsOf } from '../../../src/features/configuration/view/setting-rows.ts';
+import { samePathIn } from '../../../src/features/configuration/view/same-path.ts';
 import {
   reconciled,
   withEdit,
   withMine,
   type SettingEdits,
   type SettingNow,
-} from '../../../src/view/stores/setting-edits.ts';
+} from '../../../src/features/configuration/view/setting-edits.ts';
 import { valueOf } from './fake-api.ts';
 
 const bytes = (text: string): Uint8Array<ArrayBuffer> => new TextEncoder().encode(text);

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import { PROFILE_DEFAULTS, type Profile } from '../../../src/contract/connections.ts';
+import { PROFILE_DEFAULTS, type Profile } from '../../../src/app/contract/connections.ts';
 import {
   canGo,
   closeOthers,
@@ -12,11 +12,11 @@ import {
   NO_TABS,
   openTab,
   type TabSet,
-} from '../../../src/view/base/tab-set.ts';
-import { draftOfForm, formOf, newAuth, problemsOf } from '../../../src/view/components/connection/draft-form.ts';
-import { groupProfiles, matchesSearch } from '../../../src/view/components/start/profile-groups.ts';
-import { areBehind } from '../../../src/view/components/workbench/left-behind.ts';
-import { DEFAULT_LAYOUT, loadLayout, saveLayout } from '../../../src/view/stores/layout.ts';
+} from '../../../src/app/view/base/tab-set.ts';
+import { draftOfForm, formOf, newAuth, problemsOf } from '../../../src/app/view/components/connection/draft-form.ts';
+import { groupProfiles, matchesSearch } from '../../../src/app/view/components/start/profile-groups.ts';
+import { areBehind } from '../../../src/app/view/components/workbench/left-behind.ts';
+import { DEFAULT_LAYOUT, loadLayout, saveLayout } from '../../../src/app/view/stores/layout.ts';
 
 const paths = (set: TabSet): string[] =>
   set.tabs.map(({ path, preview, dirty }) => `${path}${preview ? '~' : ''}${dirty ? '*' : ''}`);

@@ -9,8 +9,8 @@ import {
   pressName,
   showKeys,
   type KeyPress,
-} from '../../../src/view/base/key-bindings.ts';
-import { VIEWS } from '../../../src/view/components/workbench/views.ts';
+} from '../../../src/app/view/base/key-bindings.ts';
+import { VIEWS } from '../../../src/app/view/components/workbench/views.ts';
 
 const BINDINGS = [...KEY_BINDINGS, ...Object.values(VIEWS).map(({ keys = [] }) => ({ keys, scope: 'global' }))];
 const listKeys = (mac: boolean): string[] => BINDINGS.flatMap(({ keys }) => keysOnPlatform(keys, mac));

@@ -1,7 +1,7 @@
 /** Tables of views: sorting, groups, and how much of them is shown. */
 
 import { describe, expect, test } from 'vitest';
-import { firstOf, inGroups, inOrder, nextOrder, type Column } from '../../../src/view/components/view/table-rows.ts';
+import { firstOf, inGroups, inOrder, nextOrder, type Column } from '../../../src/app/view/components/patterns/table-rows.ts';
 
 interface Client {
   readonly name: string;

@@ -10,7 +10,7 @@ import {
   withEnding,
   withFormat,
   workOf,
-} from '../../../src/view/components/transfer/transfer-form.ts';
+} from '../../../src/features/transfer/view/transfer-form.ts';
 
 const end = (isSameEnsemble: boolean, lastFolder: string | null = null, many = false) => ({
   isSameEnsemble,

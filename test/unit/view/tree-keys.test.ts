@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { treeKeys } from '../../../src/view/components/tree/tree-keys.ts';
-import { provideBackend } from '../../../src/view/stores/backend.ts';
-import { TreeSession } from '../../../src/view/stores/tree/tree-session.ts';
+import { treeKeys } from '../../../src/app/view/components/tree/tree-keys.ts';
+import { provideBackend } from '../../../src/app/view/stores/backend.ts';
+import { TreeSession } from '../../../src/app/view/stores/tree/tree-session.ts';
 import { fakeApi } from './fake-api.ts';
 
 let tree: TreeSession;

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { atOnce, betweenFrames } from '../../../src/view/base/steps.ts';
-import { compareNames, findName, NATURAL, type NameOrder } from '../../../src/view/base/tree/name-order.ts';
-import { NamesError, nameStarts, PackedNames } from '../../../src/view/base/tree/names.ts';
-import { sortVector } from '../../../src/view/base/tree/sort-names.ts';
+import { atOnce, betweenFrames } from '../../../src/app/view/base/steps.ts';
+import { compareNames, findName, NATURAL, type NameOrder } from '../../../src/app/view/base/tree/name-order.ts';
+import { NamesError, nameStarts, PackedNames } from '../../../src/app/view/base/tree/names.ts';
+import { sortVector } from '../../../src/app/view/base/tree/sort-names.ts';
 
 const parseNames = (raw: Uint8Array): string[] => [...new PackedNames(raw, atOnce(nameStarts(raw)))];
 const sortNames = (names: readonly string[], order: NameOrder): string[] => [

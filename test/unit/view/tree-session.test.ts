@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Result } from '../../../src/contract/contract.ts';
-import { Mark } from '../../../src/view/base/tree/listing.ts';
-import { NATURAL } from '../../../src/view/base/tree/name-order.ts';
-import { rowView } from '../../../src/view/components/tree/row-view.ts';
-import { provideBackend } from '../../../src/view/stores/backend.ts';
-import { pathMeant } from '../../../src/view/stores/tree/existence.ts';
-import { TreeSession } from '../../../src/view/stores/tree/tree-session.ts';
+import type { Result } from '../../../src/app/contract/contract.ts';
+import { Mark } from '../../../src/app/view/base/tree/listing.ts';
+import { NATURAL } from '../../../src/app/view/base/tree/name-order.ts';
+import { rowView } from '../../../src/app/view/components/tree/row-view.ts';
+import { provideBackend } from '../../../src/app/view/stores/backend.ts';
+import { pathMeant } from '../../../src/app/view/stores/tree/existence.ts';
+import { TreeSession } from '../../../src/app/view/stores/tree/tree-session.ts';
 import { FakeTree } from '../../support/fake-tree.ts';
 import { failed, fakeApi, type FakeApi } from './fake-api.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { valueDifference } from '../../../src/view/editor/value/value-difference.ts';
+import { valueDifference } from '../../../src/app/view/editor/value/value-difference.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const UNCHANGED = { lineEnding: null, bom: null };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { hexState, redo, setDigit, splice, undo, type HexState } from '../../../src/view/editor/value/hex-buffer.ts';
-import { asciiOf, formatOffset, hexDump, parseHex } from '../../../src/view/editor/value/hex-text.ts';
-import { createDataBytesMax, dataBytesMax, setDataBytes } from '../../../src/view/editor/value/value-size.ts';
+import { hexState, redo, setDigit, splice, undo, type HexState } from '../../../src/app/view/editor/value/hex-buffer.ts';
+import { asciiOf, formatOffset, hexDump, parseHex } from '../../../src/app/view/editor/value/hex-text.ts';
+import { createDataBytesMax, dataBytesMax, setDataBytes } from '../../../src/app/view/editor/value/value-size.ts';
 
 const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
 

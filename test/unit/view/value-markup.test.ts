@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { formatJson, jsonProblem, minifyJson } from '../../../src/values/json-text.ts';
-import { formatXml, minifyXml } from '../../../src/view/editor/value/xml-layout.ts';
-import { xmlProblem } from '../../../src/view/editor/value/xml-text.ts';
+import { formatJson, jsonProblem, minifyJson } from '../../../src/core/values/json-text.ts';
+import { formatXml, minifyXml } from '../../../src/app/view/editor/value/xml-layout.ts';
+import { xmlProblem } from '../../../src/app/view/editor/value/xml-text.ts';
 
 describe('JSON', () => {
   const valid = [

@@ -5,9 +5,9 @@ import {
   lineMeasures,
   readText,
   withLineEnding,
-} from '../../../src/view/editor/value/text-form.ts';
-import { shownMode, editorGuards } from '../../../src/view/editor/value/view-mode.ts';
-import { asNumber, detect, textKind } from '../../../src/view/editor/value/value-kind.ts';
+} from '../../../src/app/view/editor/value/text-form.ts';
+import { shownMode, editorGuards } from '../../../src/app/view/editor/value/view-mode.ts';
+import { asNumber, detect, textKind } from '../../../src/app/view/editor/value/value-kind.ts';
 
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { readConnectString } from '../../../src/view/base/connect-string.ts';
-import { commandFor, KEY_BINDINGS, pressName, showKeys, type KeyPress } from '../../../src/view/base/key-bindings.ts';
-import { completionQuery, completions, tidyPath } from '../../../src/view/base/path-completion.ts';
-import { ScrollMap } from '../../../src/view/base/tree/scroll-map.ts';
-import { typeaheadRow } from '../../../src/view/base/tree/typeahead.ts';
-import { en } from '../../../src/view/i18n/en/index.ts';
+import { readConnectString } from '../../../src/app/view/base/connect-string.ts';
+import { commandFor, KEY_BINDINGS, pressName, showKeys, type KeyPress } from '../../../src/app/view/base/key-bindings.ts';
+import { completionQuery, completions, tidyPath } from '../../../src/app/view/base/path-completion.ts';
+import { ScrollMap } from '../../../src/app/view/base/tree/scroll-map.ts';
+import { typeaheadRow } from '../../../src/app/view/base/tree/typeahead.ts';
+import { en } from '../../../src/app/view/i18n/en/index.ts';
 
 const plain = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
 const press = (key: string, code: string, held: Partial<KeyPress> = {}): KeyPress => ({ ...plain, key, code, ...held });

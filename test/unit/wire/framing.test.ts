@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
-import { WireError } from '../../../src/model/errors.ts';
-import { encodeFrame, FrameDecoder, JUTE_MAX_BUFFER_DEFAULT, part, rawPart } from '../../../src/wire/framing.ts';
-import { int } from '../../../src/wire/jute/codec.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { WireError } from '../../../src/core/model/errors.ts';
+import { encodeFrame, FrameDecoder, JUTE_MAX_BUFFER_DEFAULT, part, rawPart } from '../../../src/core/wire/framing.ts';
+import { int } from '../../../src/core/wire/jute/codec.ts';
 
 const frame = (payload: Uint8Array): Uint8Array => encodeFrame(rawPart(payload));
 const joined = (parts: readonly Uint8Array[]): Uint8Array => new Uint8Array(Buffer.concat(parts));

@@ -1,9 +1,9 @@
 /** Every captured frame: decoded, encoded again to the same bytes, cut at every byte, fed whole and byte by byte. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
-import { WireError } from '../../../src/model/errors.ts';
-import { encodeFrame, FrameDecoder, rawPart } from '../../../src/wire/framing.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { WireError } from '../../../src/core/model/errors.ts';
+import { encodeFrame, FrameDecoder, rawPart } from '../../../src/core/wire/framing.ts';
 import { bytesOf, codecsOf, loadVectors, readAll, writeAll, type Vector } from './vectors.ts';
 
 const vectors = loadVectors();

@@ -1,8 +1,8 @@
 /** Captured frames, spoiled: the codec reads them or says in its own words why not. */
 
 import { expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/base/random.ts';
-import { WireError } from '../../../src/model/errors.ts';
+import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { WireError } from '../../../src/core/model/errors.ts';
 import { mutate } from '../../support/mutate.ts';
 import { bytesOf, codecsOf, loadVectors, readAll } from './vectors.ts';
 import { bySuite } from '../../support/soak.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Perms } from '../../../src/model/acl.ts';
-import { OPERATIONS, operationName } from '../../../src/wire/operations.ts';
+import { Perms } from '../../../src/core/model/acl.ts';
+import { OPERATIONS, operationName } from '../../../src/core/wire/operations.ts';
 
 /**
  * ZooDefs.OpCode, and what FinalRequestProcessor and PrepRequestProcessor ask for, written out again: name, code,

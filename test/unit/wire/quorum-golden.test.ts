@@ -1,16 +1,16 @@
 /** Our codecs against what Apache's servers said to each other: everything is read, and written again to the same bytes. */
 
 import { describe, expect, test } from 'vitest';
-import { concatBytes, equalBytes } from '../../../src/base/bytes.ts';
-import { formatMembership, parseMembershipText } from '../../../src/ensemble/replication/quorum/membership.ts';
-import { decodeTransaction, encodeTransaction } from '../../../src/ensemble/txn/transaction-codec.ts';
-import { GreetingReader, encodeGreeting } from '../../../src/wire/quorum/election-greeting.ts';
-import { ElectionFrameDecoder, electionFrame } from '../../../src/wire/quorum/election-frame.ts';
-import { leaderPacket, readLeaderPacket } from '../../../src/wire/quorum/leader-packets.ts';
-import { learnerPacket, readLearnerPacket } from '../../../src/wire/quorum/learner-packets.ts';
-import { decodeNotification, encodeNotification, type Notification } from '../../../src/wire/quorum/notification.ts';
-import { PACKET, SNAPSHOT_SIGNATURE } from '../../../src/wire/quorum/packet-types.ts';
-import { QuorumPacketDecoder, encodePacket, type QuorumPacket } from '../../../src/wire/quorum/quorum-packet.ts';
+import { concatBytes, equalBytes } from '../../../src/core/base/bytes.ts';
+import { formatMembership, parseMembershipText } from '../../../src/server/replication/quorum/membership.ts';
+import { decodeTransaction, encodeTransaction } from '../../../src/server/txn/transaction-codec.ts';
+import { GreetingReader, encodeGreeting } from '../../../src/core/wire/quorum/election-greeting.ts';
+import { ElectionFrameDecoder, electionFrame } from '../../../src/core/wire/quorum/election-frame.ts';
+import { leaderPacket, readLeaderPacket } from '../../../src/core/wire/quorum/leader-packets.ts';
+import { learnerPacket, readLearnerPacket } from '../../../src/core/wire/quorum/learner-packets.ts';
+import { decodeNotification, encodeNotification, type Notification } from '../../../src/core/wire/quorum/notification.ts';
+import { PACKET, SNAPSHOT_SIGNATURE } from '../../../src/core/wire/quorum/packet-types.ts';
+import { QuorumPacketDecoder, encodePacket, type QuorumPacket } from '../../../src/core/wire/quorum/quorum-packet.ts';
 import { loadConversations, pieces } from './quorum-vectors.ts';
 
 const all = loadConversations();

@@ -1,21 +1,21 @@
 /** Bytes between servers that are cut short or make no sense: each is refused by its name, none is believed. */
 
 import { describe, expect, test } from 'vitest';
-import { concatBytes } from '../../../src/base/bytes.ts';
-import { JuteWriter } from '../../../src/wire/jute/jute-writer.ts';
-import { GreetingReader, encodeGreeting } from '../../../src/wire/quorum/election-greeting.ts';
-import { ElectionFrameDecoder, electionFrame } from '../../../src/wire/quorum/election-frame.ts';
-import { leaderPacket, readLeaderPacket } from '../../../src/wire/quorum/leader-packets.ts';
-import { learnerPacket, readLearnerPacket } from '../../../src/wire/quorum/learner-packets.ts';
+import { concatBytes } from '../../../src/core/base/bytes.ts';
+import { JuteWriter } from '../../../src/core/wire/jute/jute-writer.ts';
+import { GreetingReader, encodeGreeting } from '../../../src/core/wire/quorum/election-greeting.ts';
+import { ElectionFrameDecoder, electionFrame } from '../../../src/core/wire/quorum/election-frame.ts';
+import { leaderPacket, readLeaderPacket } from '../../../src/core/wire/quorum/leader-packets.ts';
+import { learnerPacket, readLearnerPacket } from '../../../src/core/wire/quorum/learner-packets.ts';
 import {
   decodeNotification,
   encodeNotification,
   encodeOldestNotification,
   encodeShortNotification,
-} from '../../../src/wire/quorum/notification.ts';
-import { PACKET } from '../../../src/wire/quorum/packet-types.ts';
-import { PACKET_BUFFER_MAX, QuorumPacketDecoder, encodePacket } from '../../../src/wire/quorum/quorum-packet.ts';
-import { QuorumWireError } from '../../../src/wire/quorum/quorum-wire-error.ts';
+} from '../../../src/core/wire/quorum/notification.ts';
+import { PACKET } from '../../../src/core/wire/quorum/packet-types.ts';
+import { PACKET_BUFFER_MAX, QuorumPacketDecoder, encodePacket } from '../../../src/core/wire/quorum/quorum-packet.ts';
+import { QuorumWireError } from '../../../src/core/wire/quorum/quorum-wire-error.ts';
 
 const problemOf = (body: () => unknown): string => {
   try {

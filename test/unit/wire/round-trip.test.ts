@@ -1,10 +1,10 @@
 /** Records of random values: written, read again, and the same. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../../src/base/random.ts';
-import { WireError } from '../../../src/model/errors.ts';
-import type { MultiOp, MultiReadOp, MultiResult } from '../../../src/wire/operations/multi.ts';
-import { MultiReadRequest, MultiRequest, MultiResponse } from '../../../src/wire/operations/multi.ts';
+import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import { WireError } from '../../../src/core/model/errors.ts';
+import type { MultiOp, MultiReadOp, MultiResult } from '../../../src/core/wire/operations/multi.ts';
+import { MultiReadRequest, MultiRequest, MultiResponse } from '../../../src/core/wire/operations/multi.ts';
 import {
   bool,
   buffer,
@@ -16,20 +16,20 @@ import {
   ustrings,
   vector,
   type Codec,
-} from '../../../src/wire/jute/codec.ts';
-import { decode, encode } from '../../../src/wire/jute/encode.ts';
-import { JuteWriter } from '../../../src/wire/jute/jute-writer.ts';
-import { CreateRequest } from '../../../src/wire/operations/create.ts';
-import { CreateTtlRequest } from '../../../src/wire/operations/create-ttl.ts';
-import { GetAclResponse } from '../../../src/wire/operations/get-acl.ts';
-import { GetChildren2Response } from '../../../src/wire/operations/get-children.ts';
-import { GetDataResponse } from '../../../src/wire/operations/get-data.ts';
-import { WhoAmIResponse } from '../../../src/wire/operations/queries.ts';
-import { ReconfigRequest } from '../../../src/wire/operations/reconfig.ts';
-import { SetWatches2Request } from '../../../src/wire/operations/watches.ts';
-import { ConnectRequest, ConnectResponse } from '../../../src/wire/records/connect.ts';
-import { AuthPacket, ReplyHeader, WatcherEvent } from '../../../src/wire/records/headers.ts';
-import { AclRecord, STAT_BYTES, StatRecord } from '../../../src/wire/records/shared.ts';
+} from '../../../src/core/wire/jute/codec.ts';
+import { decode, encode } from '../../../src/core/wire/jute/encode.ts';
+import { JuteWriter } from '../../../src/core/wire/jute/jute-writer.ts';
+import { CreateRequest } from '../../../src/core/wire/operations/create.ts';
+import { CreateTtlRequest } from '../../../src/core/wire/operations/create-ttl.ts';
+import { GetAclResponse } from '../../../src/core/wire/operations/get-acl.ts';
+import { GetChildren2Response } from '../../../src/core/wire/operations/get-children.ts';
+import { GetDataResponse } from '../../../src/core/wire/operations/get-data.ts';
+import { WhoAmIResponse } from '../../../src/core/wire/operations/queries.ts';
+import { ReconfigRequest } from '../../../src/core/wire/operations/reconfig.ts';
+import { SetWatches2Request } from '../../../src/core/wire/operations/watches.ts';
+import { ConnectRequest, ConnectResponse } from '../../../src/core/wire/records/connect.ts';
+import { AuthPacket, ReplyHeader, WatcherEvent } from '../../../src/core/wire/records/headers.ts';
+import { AclRecord, STAT_BYTES, StatRecord } from '../../../src/core/wire/records/shared.ts';
 
 class Maker {
   readonly #random: Random;

@@ -2,13 +2,13 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { Codec } from '../../../src/wire/jute/codec.ts';
-import { nothing } from '../../../src/wire/jute/codec.ts';
-import { JuteReader } from '../../../src/wire/jute/jute-reader.ts';
-import { JuteWriter } from '../../../src/wire/jute/jute-writer.ts';
-import { OPERATIONS } from '../../../src/wire/operations.ts';
-import { ConnectRequest, ConnectResponse } from '../../../src/wire/records/connect.ts';
-import { ReplyHeader, RequestHeader, WatcherEvent } from '../../../src/wire/records/headers.ts';
+import type { Codec } from '../../../src/core/wire/jute/codec.ts';
+import { nothing } from '../../../src/core/wire/jute/codec.ts';
+import { JuteReader } from '../../../src/core/wire/jute/jute-reader.ts';
+import { JuteWriter } from '../../../src/core/wire/jute/jute-writer.ts';
+import { OPERATIONS } from '../../../src/core/wire/operations.ts';
+import { ConnectRequest, ConnectResponse } from '../../../src/core/wire/records/connect.ts';
+import { ReplyHeader, RequestHeader, WatcherEvent } from '../../../src/core/wire/records/headers.ts';
 
 export interface Vector {
   readonly file: string;

@@ -2,10 +2,10 @@
 
 import { resolve } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
-import type { Access } from '../../../contract/access.ts';
-import { DNS_LABEL } from '../../../model/cluster-names.ts';
-import { SERVER_PRINCIPAL } from '../../../model/principal.ts';
-import { destinationProblem } from '../../../platform/way/ssh/ssh-command.ts';
+import type { Access } from '../../contract/access.ts';
+import { DNS_LABEL } from '../../../core/model/cluster-names.ts';
+import { SERVER_PRINCIPAL } from '../../../core/model/principal.ts';
+import { destinationProblem } from '../../../platform/routes/ssh/ssh-command.ts';
 
 /** As it was typed; files are absolute. Passwords never stand here. */
 export type AccessText =

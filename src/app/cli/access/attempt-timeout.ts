@@ -1,6 +1,6 @@
 /** Divides the time that a command waits for a session among the servers of its connect string. */
 
-import { attemptLimitMs } from '../../../client/session-timing.ts';
+import { attemptLimitMs } from '../../../core/client/session-timing.ts';
 
 /**
  * Returns the time limit for one connection attempt. A paused server accepts connections and never replies, so without

@@ -1,10 +1,10 @@
 /** Which option helps where the way to a server ended, and when there is no use in waiting. */
 
-import { formatServer } from '../../../client/connect-string.ts';
-import type { Connection, ConnectionEvents, ServerAddress, Transport, WayFailure } from '../../../client/transport.ts';
-import type { FailureCode } from '../../../model/failure-codes.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import type { Connection, ConnectionEvents, ServerAddress, Transport, WayFailure } from '../../../core/client/transport.ts';
+import type { FailureCode } from '../../../core/model/failure-codes.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { hearRefusals, needsPerson } from '../../../services/connections/way.ts';
+import { hearRefusals, needsPerson } from '../../service/connections/way.ts';
 import { createTrouble, type Trouble } from './trouble.ts';
 
 /** Whoever is there answers sooner, but for a server at the end of its strength. */

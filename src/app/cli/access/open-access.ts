@@ -3,21 +3,21 @@
  * read-only in the app is not written to from here; nothing is saved.
  */
 
-import { decodeUtf8 } from '../../../base/text.ts';
-import { direct, type Access, type AccessSecretName } from '../../../contract/access.ts';
-import type { Need, Profile } from '../../../contract/connections.ts';
-import { UsageError } from '../../../model/errors.ts';
+import { decodeUtf8 } from '../../../core/base/text.ts';
+import { direct, type Access, type AccessSecretName } from '../../contract/access.ts';
+import type { Need, Profile } from '../../contract/connections.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import { Unreadable } from '../../../platform/key-files/contents.ts';
 import { readKeyFile } from '../../../platform/key-files/key-file.ts';
 import { readRegular } from '../../../platform/transfer/regular-file.ts';
-import { throwAsUsage, pinContext } from '../../../platform/way/kubernetes/lookups.ts';
-import { TlsFileError, TlsFiles } from '../../../platform/way/tls/tls-files.ts';
-import type { AccessSecrets, SecretStore, Store, WaySettings } from '../../../services/ports.ts';
-import { authInfoOf } from '../../../services/profiles/credentials.ts';
-import { profileByName } from '../../../services/profiles/by-name.ts';
-import { createNeeds } from '../../../services/profiles/needs.ts';
-import { readProfiles } from '../../../services/profiles/profiles-service.ts';
-import type { AuthText } from '../transfer/typed-command.ts';
+import { throwAsUsage, pinContext } from '../../../platform/routes/kubernetes/lookups.ts';
+import { TlsFileError, TlsFiles } from '../../../platform/routes/tls/tls-files.ts';
+import type { AccessSecrets, SecretStore, Store, WaySettings } from '../../service/ports.ts';
+import { authInfoOf } from '../../service/profiles/credentials.ts';
+import { profileByName } from '../../service/profiles/by-name.ts';
+import { createNeeds } from '../../service/profiles/needs.ts';
+import { readProfiles } from '../../service/profiles/profiles-service.ts';
+import type { AuthText } from '../../../features/transfer/cli/typed-command.ts';
 import { passwordsMissing, variableOf, type Passwords, type Wanted } from './passwords.ts';
 import type { AccessText } from './access-options.ts';
 

@@ -1,9 +1,9 @@
 /** Passwords of the command line: from the environment, a file that it names, or the terminal; never from an argument. */
 
-import { ACCESS_SECRETS, type AccessSecretName } from '../../../contract/access.ts';
-import { UsageError } from '../../../model/errors.ts';
-import type { AccessSecrets } from '../../../services/ports.ts';
-import { firstLineOf } from '../../password-file.ts';
+import { ACCESS_SECRETS, type AccessSecretName } from '../../contract/access.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import type { AccessSecrets } from '../../service/ports.ts';
+import { firstLineOf } from '../../node/password-file.ts';
 import type { Terminal } from '../terminal.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;

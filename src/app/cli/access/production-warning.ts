@@ -4,13 +4,13 @@
  */
 
 import { join } from 'node:path';
-import { direct, type Access } from '../../../contract/access.ts';
-import type { Profile } from '../../../contract/connections.ts';
-import { UsageError } from '../../../model/errors.ts';
-import { oneLine } from '../../../model/visible-text.ts';
+import { direct, type Access } from '../../contract/access.ts';
+import type { Profile } from '../../contract/connections.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { oneLine } from '../../../core/model/visible-text.ts';
 import { nodeStore } from '../../../platform/files/node-store.ts';
-import { findProductionProfile } from '../../../services/profiles/production-match.ts';
-import { readProfiles } from '../../../services/profiles/profiles-service.ts';
+import { findProductionProfile } from '../../service/profiles/production-match.ts';
+import { readProfiles } from '../../service/profiles/profiles-service.ts';
 
 export interface WriteTarget {
   /** The connect string that was typed. A saved connection's own connect string takes precedence. */

@@ -1,6 +1,6 @@
 /** The saved passwords, opened by whoever is at the terminal. */
 
-import { UsageError } from '../../../model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import type { Vault } from '../../../platform/secrets/vault.ts';
 import type { Terminal } from '../terminal.ts';
 

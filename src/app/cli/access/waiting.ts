@@ -1,8 +1,8 @@
 /** What a command without a line of progress says while it waits for an ensemble. */
 
-import type { Clock } from '../../../base/clock.ts';
-import type { ZooKeeper } from '../../../client/api.ts';
-import { timeText } from '../transfer/text-format.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { timeText } from '../text-format.ts';
 
 const LOOK_EVERY_MS = 1_000;
 /** A busy server answers sooner; also the time between two such lines. */

@@ -2,15 +2,15 @@
 
 import type { AclScan } from '../../contract/acl-editor.ts';
 import type { Params } from '../../contract/contract.ts';
-import { UsageError } from '../../model/errors.ts';
-import { createCancel, type CancelSource } from '../../tasks/cancel.ts';
-import { createThrottle } from '../../tasks/throttle.ts';
-import { Endpoint } from '../../transfer/endpoint.ts';
-import { refuseSystem } from '../../transfer/rules.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { createCancel, type CancelSource } from '../../../core/tasks/cancel.ts';
+import { createThrottle } from '../../../core/tasks/throttle.ts';
+import { Endpoint } from '../../../core/transfer/endpoint.ts';
+import { refuseSystem } from '../../../core/transfer/rules.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf, Tell } from '../context.ts';
-import { liveGround } from '../search/ground.ts';
-import { endpointSourceOf, type SessionParts } from '../transfer/job-sessions.ts';
+import { liveGround } from '../../../features/search/service/ground.ts';
+import { endpointSourceOf, type SessionParts } from '../jobs/job-sessions.ts';
 import { identitiesOf, type IdentityParts } from './identities.ts';
 import { groupByAcl } from './scan-acls.ts';
 

@@ -1,15 +1,15 @@
 /** Reading and setting ACLs, with what they allow this session. */
 
-import type { Clock } from '../../base/clock.ts';
-import type { CancelSignal } from '../../base/signal.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Params, Result } from '../../contract/contract.ts';
-import { resolveAuthEntries } from '../../model/acl-change.ts';
-import { rightsOf } from '../../model/acl-rights.ts';
-import { isMasked, type Acl } from '../../model/acl.ts';
-import { asCommand } from '../../model/as-command.ts';
-import { UsageError, isAnswer } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
-import type { ReplyInfo } from '../../client/api.ts';
+import { resolveAuthEntries } from '../../../core/model/acl-change.ts';
+import { rightsOf } from '../../../core/model/acl-rights.ts';
+import { isMasked, type Acl } from '../../../core/model/acl.ts';
+import { asCommand } from '../../../core/model/as-command.ts';
+import { UsageError, isAnswer } from '../../../core/model/errors.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import type { ReplyInfo } from '../../../core/client/api.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { readInfoOf } from '../connections/read-info.ts';

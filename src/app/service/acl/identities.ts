@@ -2,10 +2,10 @@
  * Who a session is. The digests come from its own credentials; the rest from whoAmI, if the server supports it.
  */
 
-import type { Id } from '../../model/acl.ts';
+import type { Id } from '../../../core/model/acl.ts';
 import type { Identities } from '../connections/notes.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import type { Logger } from '../../base/logger.ts';
+import type { Logger } from '../../../core/base/logger.ts';
 import type { Hash } from '../ports.ts';
 import { digestId } from './digest.ts';
 

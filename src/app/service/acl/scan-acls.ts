@@ -1,12 +1,12 @@
 /** Groups the znodes of a subtree by their ACL. Memory use depends on the number of groups, not of znodes. */
 
 import { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX, type AclScan, type PathSample } from '../../contract/acl-editor.ts';
-import { aclKey } from '../../model/acl-change.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError } from '../../model/errors.ts';
-import { findExclusions } from '../../model/path-exclusions.ts';
-import { absolutePath } from '../../transfer/order.ts';
-import { isLeft, type SourceEntry } from '../../transfer/source.ts';
+import { aclKey } from '../../../core/model/acl-change.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import { findExclusions } from '../../../core/model/path-exclusions.ts';
+import { absolutePath } from '../../../core/transfer/order.ts';
+import { isLeft, type SourceEntry } from '../../../core/transfer/source.ts';
 
 export const PATHS_PER_GROUP_MAX = 200;
 /** After this many paths in total, each further group lists only its first path. */

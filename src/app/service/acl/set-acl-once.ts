@@ -1,14 +1,14 @@
 /** Sets an ACL at most once, and determines the outcome if the reply is lost. */
 
-import type { Clock } from '../../base/clock.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ReplyInfo, ZooKeeper } from '../../client/api.ts';
-import { aclKey, resolveAuthEntries } from '../../model/acl-change.ts';
-import { rightsOf, type SessionIdentities } from '../../model/acl-rights.ts';
-import { isMasked, type Acl } from '../../model/acl.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { ConnectionLostError, isAnswer, KeeperError } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ReplyInfo, ZooKeeper } from '../../../core/client/api.ts';
+import { aclKey, resolveAuthEntries } from '../../../core/model/acl-change.ts';
+import { rightsOf, type SessionIdentities } from '../../../core/model/acl-rights.ts';
+import { isMasked, type Acl } from '../../../core/model/acl.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { ConnectionLostError, isAnswer, KeeperError } from '../../../core/model/errors.ts';
+import type { Stat } from '../../../core/model/stat.ts';
 import { readAfterLostReply } from '../nodes/after-lost-reply.ts';
 
 const ATTEMPTS_MAX = 3;

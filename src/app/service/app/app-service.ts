@@ -1,7 +1,7 @@
 /** The app itself: what it is, its settings, its notices. */
 
 import * as v from 'valibot';
-import { Emitter, type Event } from '../../base/emitter.ts';
+import { Emitter, type Event } from '../../../core/base/emitter.ts';
 import { DEFAULT_SETTINGS, Settings } from '../../contract/app.ts';
 import type { Params } from '../../contract/contract.ts';
 import type { HandlersOf, Tell } from '../context.ts';

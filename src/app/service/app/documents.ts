@@ -4,9 +4,9 @@
  */
 
 import * as v from 'valibot';
-import { errorMessage } from '../../base/thrown.ts';
+import { errorMessage } from '../../../core/base/thrown.ts';
 import type { Schema } from '../../contract/define.ts';
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import type { Store, Stored } from '../ports.ts';
 import type { Notices } from './notices.ts';
 

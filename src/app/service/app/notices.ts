@@ -1,8 +1,8 @@
 /** What people should know that belongs to no call. The newest hundred are kept for views that come later. */
 
-import type { Clock } from '../../base/clock.ts';
-import type { Logger } from '../../base/logger.ts';
-import type { Random } from '../../base/random.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import type { Random } from '../../../core/base/random.ts';
 import type { Notice } from '../../contract/app.ts';
 import type { Tell } from '../context.ts';
 import { newId } from '../util/ids.ts';

@@ -1,7 +1,7 @@
 /** What a view asks and decides about where passwords are kept. */
 
 import type { SecretsState } from '../../contract/secrets.ts';
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { SecretKeeping, SecretStore } from '../ports.ts';
 

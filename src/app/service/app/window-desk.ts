@@ -4,7 +4,7 @@
  * or given twice.
  */
 
-import type { Clock } from '../../base/clock.ts';
+import type { Clock } from '../../../core/base/clock.ts';
 import type { Arrival, PageMenu } from '../../contract/window.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { HostWindow } from '../ports.ts';

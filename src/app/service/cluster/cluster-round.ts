@@ -1,13 +1,13 @@
 /** One round: every server of a connection asked for itself. */
 
-import type { Clock } from '../../base/clock.ts';
-import { formatServer } from '../../client/connect-string.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ClusterStatus, ServerStatus } from '../../contract/cluster.ts';
-import { ZooError } from '../../model/errors.ts';
+import { ZooError } from '../../../core/model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { AskServer } from '../ports.ts';
-import { unlessCancelled, withTimeout, type CancelSource } from '../../tasks/cancel.ts';
-import { mapPooled } from '../../tasks/pool.ts';
+import { unlessCancelled, withTimeout, type CancelSource } from '../../../core/tasks/cancel.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
 import { parseConfig } from './parse-config.ts';
 import { matchByServerId, needsServerId, parseServerId } from './server-ids.ts';
 import { askStatus, SERVER_TIMEOUT_MS, withFollowers, type RoundParts } from './server-round.ts';

@@ -3,7 +3,7 @@
  * a view watches or the connection is monitored. Needs no session: it works while the session is lost, too.
  */
 
-import type { CancelTimer } from '../../base/clock.ts';
+import type { CancelTimer } from '../../../core/base/clock.ts';
 import type { ClusterStatus } from '../../contract/cluster.ts';
 import type { ConnectionState } from '../../contract/connections.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
@@ -11,8 +11,8 @@ import type { OpenConnection } from '../connections/open-connection.ts';
 import type { Caller, HandlersOf, Tell } from '../context.ts';
 import type { AskServer, Ports } from '../ports.ts';
 import type { SettingsService } from '../app/app-service.ts';
-import { createCancel } from '../../tasks/cancel.ts';
-import type { KnownPlace } from '../../model/server-names.ts';
+import { createCancel } from '../../../core/tasks/cancel.ts';
+import type { KnownPlace } from '../../../core/model/server-names.ts';
 import { askAll, hasMoved, noted, nothingKept, type Kept } from './cluster-round.ts';
 import { placesOf } from './places.ts';
 

@@ -3,10 +3,16 @@
  * servers asked each of them is. ClickHouse Keeper's /keeper/config is read too.
  */
 
-import type { ServerAddress } from '../../client/transport.ts';
-import { formatServer } from '../../client/connect-string.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ClusterMember } from '../../contract/cluster.ts';
-import { ANY_HOST, plainHost, readMember, type EnsembleMember, type HostPort } from '../../model/server-names.ts';
+import {
+  ANY_HOST,
+  plainHost,
+  readMember,
+  type EnsembleMember,
+  type HostPort,
+} from '../../../core/model/server-names.ts';
 import { readKeeperMember } from './parse-keeper.ts';
 
 const GROUP = /^group\.(\d{1,19})=([\d:]+)$/;

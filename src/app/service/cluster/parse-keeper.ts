@@ -1,6 +1,6 @@
 /** Parses what only ClickHouse Keeper provides: the reply to `lgif`, and the member list in /keeper/config. */
 
-import { plainHost, type EnsembleMember } from '../../model/server-names.ts';
+import { plainHost, type EnsembleMember } from '../../../core/model/server-names.ts';
 
 /** `server.ID=HOST:RAFT_PORT;participant|learner;PRIORITY` (RaftServerConfig.h). It has no client port. */
 const MEMBER = /^server\.(\d{1,19})=(.+):\d+;(participant|learner)(?:;\d+)?$/;

@@ -4,7 +4,7 @@
  */
 
 import type { ServerStatus } from '../../contract/cluster.ts';
-import { parseId } from '../../model/zxid.ts';
+import { parseId } from '../../../core/model/zxid.ts';
 
 export type Role = NonNullable<ServerStatus['role']>;
 

@@ -1,14 +1,14 @@
 /** Where the members are whose names mean nothing here, by what the servers of the connection say of themselves. */
 
-import type { Clock } from '../../base/clock.ts';
-import { formatServer } from '../../client/connect-string.ts';
-import type { ServerAddress } from '../../client/transport.ts';
-import type { KnownPlace } from '../../model/server-names.ts';
-import { ZooError } from '../../model/errors.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import type { KnownPlace } from '../../../core/model/server-names.ts';
+import { ZooError } from '../../../core/model/errors.ts';
 import { membersOf } from '../connections/ensemble-servers.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { AskServer } from '../ports.ts';
-import { mapPooled } from '../../tasks/pool.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
 import { noted } from './cluster-round.ts';
 import { parseConfig } from './parse-config.ts';
 import { parseServerId } from './server-ids.ts';

@@ -1,17 +1,17 @@
 /** Asks one server for its state, without a session: `srvr`, which servers allow by default, and `mntr` where they do. */
 
-import type { Clock } from '../../base/clock.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import { formatServer } from '../../client/connect-string.ts';
-import type { ServerAddress } from '../../client/transport.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ServerStatus } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
-import { WireError, ZooError } from '../../model/errors.ts';
-import { counterOf, epochOf } from '../../model/zxid.ts';
-import { pickFigures } from '../../monitoring/sampler.ts';
+import { WireError, ZooError } from '../../../core/model/errors.ts';
+import { counterOf, epochOf } from '../../../core/model/zxid.ts';
+import { pickFigures } from '../../../features/health/core/sampler.ts';
 import { makeFailure, toFailure } from '../failure.ts';
 import type { AskServer } from '../ports.ts';
-import { pause, unlessCancelled } from '../../tasks/cancel.ts';
+import { pause, unlessCancelled } from '../../../core/tasks/cancel.ts';
 import { parseKeeperLag } from './parse-keeper.ts';
 import { isRefused, numberOf, parseMntr, parseProposalSizes, parseSrvr, type SrvrReport } from './parse-srvr.ts';
 

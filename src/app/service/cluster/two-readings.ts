@@ -4,7 +4,7 @@
  */
 
 import type { ServerStatus } from '../../contract/cluster.ts';
-import { epochOf } from '../../model/zxid.ts';
+import { epochOf } from '../../../core/model/zxid.ts';
 
 /** Fewer requests say nothing; the questions of a round are among them. */
 const REQUESTS_MIN = 10;

@@ -3,10 +3,10 @@
  * dialog's draft. Out: the lines; each is told while it runs. Must hold: it leaves no session behind.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ClientOptions, ZooKeeper } from '../../client/api.ts';
-import { formatConnectString, parseConnectString } from '../../client/connect-string.ts';
-import type { SaslLogin } from '../../client/sasl.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
+import { formatConnectString, parseConnectString } from '../../../core/client/connect-string.ts';
+import type { SaslLogin } from '../../../core/client/sasl.ts';
 import type { ProfileDraft, TestStep } from '../../contract/connections.ts';
 import { clientOptionsOf } from '../connections/connections-service.ts';
 import { hearRefusals, helpOf, needsPerson, openWay, saslLoginOf, type WayHelpers } from '../connections/way.ts';

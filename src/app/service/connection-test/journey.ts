@@ -3,7 +3,7 @@
  * Must hold: it is closed when it was looked at, whatever happened.
  */
 
-import type { Connection, ServerAddress, Transport, WayFailure, WayStep } from '../../client/transport.ts';
+import type { Connection, ServerAddress, Transport, WayFailure, WayStep } from '../../../core/client/transport.ts';
 
 export type Layer = WayStep['layer'];
 

@@ -1,9 +1,9 @@
 /** The lines of a connection test while it runs: each is told when it begins and when it ends. */
 
-import type { Clock } from '../../base/clock.ts';
+import type { Clock } from '../../../core/base/clock.ts';
 import type { TestSaid, TestStep } from '../../contract/connections.ts';
 import type { Failure } from '../../contract/shapes.ts';
-import type { CertificateReport } from '../../model/certificate.ts';
+import type { CertificateReport } from '../../../core/model/certificate.ts';
 
 type Step = TestStep['step'];
 

@@ -1,17 +1,17 @@
 /** The layers of a connection test, one function each. Each ends with what it found; only cancellation is thrown. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import { formatServer } from '../../client/connect-string.ts';
-import type { ServerAddress } from '../../client/transport.ts';
-import { CancelledError, KeeperError, ZooError } from '../../model/errors.ts';
-import type { FailureCode } from '../../model/failure-codes.ts';
-import { formatId } from '../../model/zxid.ts';
-import { addressBytes } from '../../model/ip-address.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import { CancelledError, KeeperError, ZooError } from '../../../core/model/errors.ts';
+import type { FailureCode } from '../../../core/model/failure-codes.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { addressBytes } from '../../../core/model/ip-address.ts';
 import { makeFailure, toFailure } from '../failure.ts';
 import type { Ports } from '../ports.ts';
 import { authInfoOf, type Credentials } from '../profiles/credentials.ts';
-import { withTimeout } from '../../tasks/cancel.ts';
+import { withTimeout } from '../../../core/tasks/cancel.ts';
 import type { Ending } from './probe-report.ts';
 
 const LATE = Symbol('late');

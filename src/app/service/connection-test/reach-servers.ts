@@ -3,16 +3,16 @@
  * for each layer, and the servers that can be reached. Must hold: no connection stays.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { formatServer } from '../../client/connect-string.ts';
-import { fourLetterWord } from '../../client/four-letter.ts';
-import type { ServerAddress } from '../../client/transport.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import { fourLetterWord } from '../../../core/client/four-letter.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
 import { isTunnelled, type Access } from '../../contract/access.ts';
 import { heardTransport } from '../connections/way.ts';
 import { makeFailure } from '../failure.ts';
 import type { Ports } from '../ports.ts';
-import { createCancel, throwIfCancelled, withTimeout } from '../../tasks/cancel.ts';
-import { mapPooled } from '../../tasks/pool.ts';
+import { createCancel, throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
 import { Journey, type Layer, type LayerEnd } from './journey.ts';
 import type { Ending, ProbeReport } from './probe-report.ts';
 import { checkName } from './probe-steps.ts';

@@ -3,7 +3,7 @@
  * again. Must hold: nothing of them is left when the app closes.
  */
 
-import type { CancelTimer, Clock } from '../../base/clock.ts';
+import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
 import type { Way } from '../ports.ts';
 
 const STAYS_MS = 30_000;

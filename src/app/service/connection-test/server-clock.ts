@@ -1,13 +1,13 @@
 /** Whether a server's clock is why it refuses Kerberos tickets: it gives no reason, but `cons` tells when a connection began. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import { connectZooKeeper } from '../../client/connect-zookeeper.ts';
-import { formatServer } from '../../client/connect-string.ts';
-import { fourLetterWord } from '../../client/four-letter.ts';
-import type { ServerAddress } from '../../client/transport.ts';
-import { CancelledError, ZooError } from '../../model/errors.ts';
-import { withTimeout } from '../../tasks/cancel.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import { fourLetterWord } from '../../../core/client/four-letter.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import { CancelledError, ZooError } from '../../../core/model/errors.ts';
+import { withTimeout } from '../../../core/tasks/cancel.ts';
 import type { Ports } from '../ports.ts';
 
 const TIMEOUT_MS = 5_000;

@@ -3,15 +3,15 @@
  * session without one, which ends with it. Must hold: nothing is asked only to find out, and only what is missing is made.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { RequestRecord, ZooKeeper } from '../../client/api.ts';
-import { formatConnectString } from '../../client/connect-string.ts';
-import type { ConnectTarget } from '../../model/connect-string.ts';
-import { CreateMode } from '../../model/create-mode.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { ConnectionLostError, isAnswer } from '../../model/errors.ts';
-import { inheritAcl } from '../../model/inherited-acl.ts';
-import { withTimeout } from '../../tasks/cancel.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { RequestRecord, ZooKeeper } from '../../../core/client/api.ts';
+import { formatConnectString } from '../../../core/client/connect-string.ts';
+import type { ConnectTarget } from '../../../core/model/connect-string.ts';
+import { CreateMode } from '../../../core/model/create-mode.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { ConnectionLostError, isAnswer } from '../../../core/model/errors.ts';
+import { inheritAcl } from '../../../core/model/inherited-acl.ts';
+import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { listDigestIds } from './own-digests.ts';
 import { readNearestAncestor, unknownAclError, type NearestAncestor } from '../nodes/ancestors.ts';
 import type { CreateSession } from '../nodes/create-once.ts';

@@ -2,12 +2,12 @@
  * Open connections. In: ids of profiles. Out: sessions, kept until they are closed here, and their states as events.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ClientOptions, ZooKeeper } from '../../client/api.ts';
-import { formatConnectString } from '../../client/connect-string.ts';
-import type { WayFailure } from '../../client/transport.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
+import { formatConnectString } from '../../../core/client/connect-string.ts';
+import type { WayFailure } from '../../../core/client/transport.ts';
 import type { ConnectionState, Profile, SessionEnding } from '../../contract/connections.ts';
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { Ports, Way, WaySettings } from '../ports.ts';
 import { authInfoOf, type Credentials } from '../profiles/credentials.ts';

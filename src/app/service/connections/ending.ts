@@ -1,11 +1,11 @@
 /** What ends with a session: asked before it is closed or replaced. */
 
 import type { SessionEnding } from '../../contract/connections.ts';
-import { statIfShown } from '../../client/presence.ts';
-import { ZooError } from '../../model/errors.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { Clock } from '../../base/clock.ts';
-import { withTimeout } from '../../tasks/cancel.ts';
+import { statIfShown } from '../../../core/client/presence.ts';
+import { ZooError } from '../../../core/model/errors.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { briefOf } from './notes.ts';
 import type { OpenConnection } from './open-connection.ts';
 

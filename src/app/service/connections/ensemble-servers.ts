@@ -4,8 +4,8 @@
  * the configuration has named it in the words of the list, and then does not any more.
  */
 
-import { formatConnectString, formatServer, parseConnectString } from '../../client/connect-string.ts';
-import type { ServerAddress } from '../../client/transport.ts';
+import { formatConnectString, formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { Access } from '../../contract/access.ts';
 import type { EnsembleNews, Profile } from '../../contract/connections.ts';
 import {
@@ -16,7 +16,7 @@ import {
   placeOf,
   readMember,
   type EnsembleMember,
-} from '../../model/server-names.ts';
+} from '../../../core/model/server-names.ts';
 
 export interface FollowParts {
   /** The list until now. */

@@ -3,13 +3,13 @@
  * only where followServers is certain, or by `take`.
  */
 
-import { decodeUtf8 } from '../../base/text.ts';
-import type { WatchedEvent, ZooKeeper } from '../../client/api.ts';
-import { formatServer, parseConnectString } from '../../client/connect-string.ts';
-import type { ServerAddress } from '../../client/transport.ts';
+import { decodeUtf8 } from '../../../core/base/text.ts';
+import type { WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
+import { formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
 import { isTunnelled, type Access } from '../../contract/access.ts';
-import { ZooError } from '../../model/errors.ts';
-import { EventType } from '../../model/watch.ts';
+import { ZooError } from '../../../core/model/errors.ts';
+import { EventType } from '../../../core/model/watch.ts';
 import type { Resolver } from '../ports.ts';
 import { followServers, membersOf, namesOf, namesSame, type Followed } from './ensemble-servers.ts';
 

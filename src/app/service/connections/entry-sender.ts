@@ -3,8 +3,8 @@
  * When more come than that, the newest are sent: the jump in `seq` says so, and the history has the rest.
  */
 
-import type { Clock } from '../../base/clock.ts';
-import { createThrottle, type Throttle } from '../../tasks/throttle.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 
 const SEND_INTERVAL_MS = 200;
 const BATCH_ENTRIES_MAX = 500;

@@ -4,11 +4,11 @@
  * so that entries reach the view in order and whole.
  */
 
-import type { CancelTimer, Clock } from '../../base/clock.ts';
-import type { ReplyInfo } from '../../client/api.ts';
+import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
+import type { ReplyInfo } from '../../../core/client/api.ts';
 import { FEED_ENTRIES_MAX, type FeedEntry } from '../../contract/watches.ts';
 import { Ring } from '../util/ring.ts';
-import { formatServer } from '../../client/connect-string.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
 
 /** How long an entry may be held back for its values. */
 const HOLD_MS = 1_000;

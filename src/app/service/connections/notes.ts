@@ -1,7 +1,7 @@
 /** What is remembered about an open connection to save requests. All of it may be forgotten at any time. */
 
 import type { SessionEnding } from '../../contract/connections.ts';
-import type { Acl, Id } from '../../model/acl.ts';
+import type { Acl, Id } from '../../../core/model/acl.ts';
 import { RecentMap } from '../util/recent-map.ts';
 
 /** Who this session is, as far as that is known. */

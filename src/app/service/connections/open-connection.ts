@@ -4,16 +4,16 @@
  * left (watches, notes) is never taken for the next one's.
  */
 
-import type { Unsubscribe } from '../../base/emitter.ts';
-import type { RequestRecord, StateChange, WatchedEvent, ZooKeeper } from '../../client/api.ts';
+import type { Unsubscribe } from '../../../core/base/emitter.ts';
+import type { RequestRecord, StateChange, WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
 import type { ConnectionState, Profile } from '../../contract/connections.ts';
 import type { FeedEntry, RequestEntry } from '../../contract/watches.ts';
-import { UsageError } from '../../model/errors.ts';
-import { EventType } from '../../model/watch.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { EventType } from '../../../core/model/watch.ts';
 import type { Tell } from '../context.ts';
 import type { Ports, Way, WaySettings } from '../ports.ts';
 import { sameUser, type Credentials } from '../profiles/credentials.ts';
-import { createThrottle, type Throttle } from '../../tasks/throttle.ts';
+import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 import { PersonsWatches } from '../watches/persons-watches.ts';
 import { showsMissing } from './chroot.ts';
 import { newsOf } from './ensemble-servers.ts';
@@ -27,8 +27,8 @@ import { needsPerson } from './way.ts';
 import { RequestLog } from './request-log.ts';
 import { SessionFeed } from './session-feed.ts';
 import { StaleTeller } from './stale.ts';
-import { formatServer, parseConnectString } from '../../client/connect-string.ts';
-import type { ServerAddress, Transport, WayFailure } from '../../client/transport.ts';
+import { formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
+import type { ServerAddress, Transport, WayFailure } from '../../../core/client/transport.ts';
 import { recordWatchEvent } from './watch-feed.ts';
 import { WritePermit } from './write-permit.ts';
 

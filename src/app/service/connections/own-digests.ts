@@ -1,6 +1,6 @@
 /** Derives the digest identities of a session from its credentials, without asking a server. */
 
-import type { Id } from '../../model/acl.ts';
+import type { Id } from '../../../core/model/acl.ts';
 import { digestId } from '../acl/digest.ts';
 import type { Hash } from '../ports.ts';
 import type { Credentials } from '../profiles/credentials.ts';

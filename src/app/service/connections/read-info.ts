@@ -1,7 +1,7 @@
 /** Where and when a reply was read, for the view. */
 
-import type { ReplyInfo } from '../../client/api.ts';
-import { formatServer } from '../../client/connect-string.ts';
+import type { ReplyInfo } from '../../../core/client/api.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ReadInfo } from '../../contract/shapes.ts';
 
 /** The reply's server, transaction and time. */

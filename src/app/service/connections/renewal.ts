@@ -3,8 +3,8 @@
  * every session at once is asked for the next one in peace.
  */
 
-import type { CancelTimer, Clock } from '../../base/clock.ts';
-import type { Logger } from '../../base/logger.ts';
+import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
+import type { Logger } from '../../../core/base/logger.ts';
 
 /** Least time between two of them. By the wall clock: the other one may stand still while a computer sleeps. */
 const INTERVAL_MS = 10_000;

@@ -1,10 +1,10 @@
 /** The command log of one connection: every request that ended, and their sums. */
 
-import type { RequestRecord } from '../../client/api.ts';
+import type { RequestRecord } from '../../../core/client/api.ts';
 import { REQUEST_ENTRIES_MAX, type RequestEntry } from '../../contract/watches.ts';
-import { errorName } from '../../model/error-code.ts';
+import { errorName } from '../../../core/model/error-code.ts';
 import { Ring } from '../util/ring.ts';
-import { formatServer } from '../../client/connect-string.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
 
 export interface Totals {
   readonly requests: number;

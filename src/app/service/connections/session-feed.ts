@@ -1,7 +1,7 @@
 /** Records a session's state changes in the feed, and the length of each outage when the session reconnects. */
 
-import type { StateChange } from '../../client/api.ts';
-import { formatServer } from '../../client/connect-string.ts';
+import type { StateChange } from '../../../core/client/api.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
 import type { Feed } from './feed.ts';
 
 export class SessionFeed {

@@ -7,13 +7,13 @@
  * it: its events tell that the screen is stale, and when it goes, the view is told to read again.
  */
 
-import type { Clock } from '../../base/clock.ts';
-import type { WatchedEvent, Watcher } from '../../client/api.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { WatchedEvent, Watcher } from '../../../core/client/api.ts';
 import type { EventPayload } from '../../contract/contract.ts';
-import { EventType } from '../../model/watch.ts';
-import { parentPath } from '../../model/zpath.ts';
+import { EventType } from '../../../core/model/watch.ts';
+import { parentPath } from '../../../core/model/zpath.ts';
 import type { Tell } from '../context.ts';
-import { createThrottle, type Throttle } from '../../tasks/throttle.ts';
+import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 import type { PersonsWatches } from '../watches/persons-watches.ts';
 
 type What = EventPayload<'tree.stale'>['what'];

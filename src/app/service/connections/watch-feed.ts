@@ -1,8 +1,8 @@
 /** Records the watch events of a connection in its feed. */
 
-import type { WatchedEvent, ZooKeeper } from '../../client/api.ts';
-import { formatServer } from '../../client/connect-string.ts';
-import { EventType, eventName } from '../../model/watch.ts';
+import type { WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import { EventType, eventName } from '../../../core/model/watch.ts';
 import { plainData } from '../util/plain-bytes.ts';
 import type { PersonsWatches } from '../watches/persons-watches.ts';
 import type { Feed } from './feed.ts';

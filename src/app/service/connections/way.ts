@@ -1,11 +1,11 @@
 /** The way to the servers of a profile. */
 
-import { formatServer } from '../../client/connect-string.ts';
-import { digestMd5Login, type SaslLogin } from '../../client/sasl.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import { digestMd5Login, type SaslLogin } from '../../../core/client/sasl.ts';
 import { isTunnelled } from '../../contract/access.ts';
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import type { Ports, Way, WaySettings } from '../ports.ts';
-import type { ServerAddress, Transport, WayFailure } from '../../client/transport.ts';
+import type { ServerAddress, Transport, WayFailure } from '../../../core/client/transport.ts';
 import type { ProfilesService } from '../profiles/profiles-service.ts';
 import type { QuestionsService } from '../questions/questions-service.ts';
 

@@ -1,6 +1,6 @@
 /** Writes on a read-only connection, for a few minutes. Must hold: it is never saved, and it ends by itself. */
 
-import type { CancelTimer, Clock } from '../../base/clock.ts';
+import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
 import { WRITE_PERMIT_MINUTES } from '../../contract/connections.ts';
 
 const LASTS_MS = WRITE_PERMIT_MINUTES * 60_000;

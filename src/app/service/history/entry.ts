@@ -1,11 +1,11 @@
 /** A node as it was, as a line of an operation's file: JSON, with data in base64 and 64-bit values in decimal. */
 
 import * as v from 'valibot';
-import { crc32Text } from '../../base/checksum.ts';
+import { crc32Text } from '../../../core/base/checksum.ts';
 import { AclShape } from '../../contract/shapes.ts';
-import { UsageError } from '../../model/errors.ts';
-import type { BeforeImage } from '../../transfer/api.ts';
-import type { Base64 } from '../../transfer/ports.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import type { BeforeImage } from '../../../core/transfer/api.ts';
+import type { Base64 } from '../../../core/transfer/ports.ts';
 
 const Id = v.pipe(
   v.string(),

@@ -1,13 +1,13 @@
 /** The handlers of `history.*`. */
 
 import type { HistoryOperation } from '../../contract/history.ts';
-import { isWithin } from '../../model/zpath.ts';
-import { UsageError } from '../../model/errors.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf } from '../context.ts';
 import type { Ports } from '../ports.ts';
-import type { TransferService } from '../transfer/transfer-service.ts';
-import { endpointSourceOf, type SessionParts } from '../transfer/job-sessions.ts';
+import type { TransferService } from '../jobs/transfer-service.ts';
+import { endpointSourceOf, type SessionParts } from '../jobs/job-sessions.ts';
 import { plainData } from '../util/plain-bytes.ts';
 import { findUndoObstacle } from './image-of.ts';
 import type { Journal } from './journal.ts';

@@ -1,11 +1,11 @@
 /** Reads the current state of a znode as a before-image for the journal. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import { isMasked, type Acl } from '../../model/acl.ts';
-import { isAnswer } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
-import type { BeforeImage } from '../../transfer/api.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { isMasked, type Acl } from '../../../core/model/acl.ts';
+import { isAnswer } from '../../../core/model/errors.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import type { BeforeImage } from '../../../core/transfer/api.ts';
 import { readWhole } from '../nodes/whole-node.ts';
 
 /** The `after` value that marks a placeholder: an entry for a znode that could not be read. */

@@ -5,13 +5,13 @@
  */
 
 import * as v from 'valibot';
-import type { Clock } from '../../base/clock.ts';
-import type { Logger } from '../../base/logger.ts';
-import type { Random } from '../../base/random.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import type { Random } from '../../../core/base/random.ts';
 import { HistoryOperation } from '../../contract/history.ts';
-import { UsageError, ZooError } from '../../model/errors.ts';
+import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import type { LogFolder } from '../ports.ts';
-import type { AppendLog, Base64 } from '../../transfer/ports.ts';
+import type { AppendLog, Base64 } from '../../../core/transfer/ports.ts';
 import { newId } from '../util/ids.ts';
 import { parseEntry, type KeptImage } from './entry.ts';
 import { OperationWriter } from './operation-writer.ts';

@@ -1,13 +1,13 @@
 /** One write of one node, with the node in the journal before it. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { Acl } from '../../model/acl.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError, UsageError, ZooError } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { Acl } from '../../../core/model/acl.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
+import type { Stat } from '../../../core/model/stat.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
-import { aclPrint, dataPrint } from '../../transfer/prints.ts';
+import type { TransferTools } from '../../../core/transfer/ports.ts';
+import { aclPrint, dataPrint } from '../../../core/transfer/prints.ts';
 import { imageOrPlaceholder, isPlaceholder } from './image-of.ts';
 import type { Journal, OpenOperation } from './journal.ts';
 

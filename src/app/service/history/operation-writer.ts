@@ -1,9 +1,9 @@
 /** Writes the entries of one History operation to its file. */
 
 import type { HistoryOperation } from '../../contract/history.ts';
-import { ZooError } from '../../model/errors.ts';
-import type { BeforeImage, BeforeSink } from '../../transfer/api.ts';
-import type { AppendLog, Base64 } from '../../transfer/ports.ts';
+import { ZooError } from '../../../core/model/errors.ts';
+import type { BeforeImage, BeforeSink } from '../../../core/transfer/api.ts';
+import type { AppendLog, Base64 } from '../../../core/transfer/ports.ts';
 import { entryLine, parseEntry } from './entry.ts';
 
 /** Withdrawn images stay in a larger operation, because removing them rewrites the file from memory. */

@@ -1,11 +1,11 @@
 /** Records created znodes in the journal, so that undo can delete them. */
 
-import type { Acl } from '../../model/acl.ts';
-import { ZooError } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
-import type { BeforeImage } from '../../transfer/api.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
-import { dataPrint } from '../../transfer/prints.ts';
+import type { Acl } from '../../../core/model/acl.ts';
+import { ZooError } from '../../../core/model/errors.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import type { BeforeImage } from '../../../core/transfer/api.ts';
+import type { TransferTools } from '../../../core/transfer/ports.ts';
+import { dataPrint } from '../../../core/transfer/prints.ts';
 import { toPlaceholder, UNKNOWN_STAT } from './image-of.ts';
 import type { Journal, OpenOperation, OperationFacts } from './journal.ts';
 

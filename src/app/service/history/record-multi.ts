@@ -1,14 +1,14 @@
 /** Sends a transaction and records its net effect as one History operation. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { MultiOp, ZooKeeper } from '../../client/api.ts';
-import { Op } from '../../client/op.ts';
-import type { Acl } from '../../model/acl.ts';
-import { CreateMode, isSequential } from '../../model/create-mode.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import type { BeforeImage } from '../../transfer/api.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
-import { dataPrint } from '../../transfer/prints.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { MultiOp, ZooKeeper } from '../../../core/client/api.ts';
+import { Op } from '../../../core/client/op.ts';
+import type { Acl } from '../../../core/model/acl.ts';
+import { CreateMode, isSequential } from '../../../core/model/create-mode.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import type { BeforeImage } from '../../../core/transfer/api.ts';
+import type { TransferTools } from '../../../core/transfer/ports.ts';
+import { dataPrint } from '../../../core/transfer/prints.ts';
 import { imageOrPlaceholder, isPlaceholder, UNKNOWN_STAT } from './image-of.ts';
 import type { Journal, OperationFacts } from './journal.ts';
 import { mayHaveWritten } from './keep.ts';

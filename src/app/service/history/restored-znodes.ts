@@ -1,7 +1,7 @@
 /** Recognizes a znode that an earlier undo recreated. It has a new czxid, like one that another client recreated. */
 
-import { ZooError } from '../../model/errors.ts';
-import { isWithin } from '../../model/zpath.ts';
+import { ZooError } from '../../../core/model/errors.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
 import type { Journal } from './journal.ts';
 
 /** Whether the znode at `path` with the czxid `current` was restored from the one with the czxid `original`. */

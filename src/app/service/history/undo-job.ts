@@ -3,18 +3,18 @@
  * skips the entries that are already undone.
  */
 
-import type { Clock } from '../../base/clock.ts';
+import type { Clock } from '../../../core/base/clock.ts';
 import type { HistoryOperation } from '../../contract/history.ts';
-import { CancelledError, ZooError } from '../../model/errors.ts';
-import { topOf } from '../../model/zpath.ts';
-import type { Job, JobEnd, JobItem, JobProgress, JobState } from '../../transfer/api.ts';
-import { Control } from '../../transfer/control.ts';
-import { Endpoint, type EndpointSource } from '../../transfer/endpoint.ts';
-import { Meter } from '../../transfer/meter.ts';
-import { isAtOrBelow, relativePath } from '../../transfer/order.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
-import { Report } from '../../transfer/job-report.ts';
-import { createThrottle, type Throttle } from '../../tasks/throttle.ts';
+import { CancelledError, ZooError } from '../../../core/model/errors.ts';
+import { topOf } from '../../../core/model/zpath.ts';
+import type { Job, JobEnd, JobItem, JobProgress, JobState } from '../../../core/transfer/api.ts';
+import { Control } from '../../../core/transfer/control.ts';
+import { Endpoint, type EndpointSource } from '../../../core/transfer/endpoint.ts';
+import { Meter } from '../../../core/transfer/meter.ts';
+import { isAtOrBelow, relativePath } from '../../../core/transfer/order.ts';
+import type { TransferTools } from '../../../core/transfer/ports.ts';
+import { Report } from '../../../core/transfer/job-report.ts';
+import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 import type { KeptImage } from './entry.ts';
 import type { Journal, OpenOperation } from './journal.ts';
 import { createRestoredCheck } from './restored-znodes.ts';

@@ -3,14 +3,14 @@
  * sent again only if the znode is exactly as it was before, so it is applied at most once.
  */
 
-import type { ZooKeeper } from '../../client/api.ts';
-import { isAnswer, KeeperError, UsageError } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
-import type { BeforeImage } from '../../transfer/api.ts';
-import { isPassing, type Endpoint } from '../../transfer/endpoint.ts';
-import { aclPrint, dataPrint } from '../../transfer/prints.ts';
-import { modeOf } from '../../transfer/record.ts';
-import { pause } from '../../tasks/cancel.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { isAnswer, KeeperError, UsageError } from '../../../core/model/errors.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import type { BeforeImage } from '../../../core/transfer/api.ts';
+import { isPassing, type Endpoint } from '../../../core/transfer/endpoint.ts';
+import { aclPrint, dataPrint } from '../../../core/transfer/prints.ts';
+import { modeOf } from '../../../core/transfer/record.ts';
+import { pause } from '../../../core/tasks/cancel.ts';
 import type { KeptImage } from './entry.ts';
 import { findUndoObstacle, imageOrPlaceholder, isPlaceholder } from './image-of.ts';
 import { mayHaveWritten } from './keep.ts';

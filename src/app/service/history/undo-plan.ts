@@ -1,6 +1,6 @@
 /** Orders the entries of an operation for undo, and loads their images in that order within a memory limit. */
 
-import { parentPath } from '../../model/zpath.ts';
+import { parentPath } from '../../../core/model/zpath.ts';
 import type { KeptImage } from './entry.ts';
 import type { Journal } from './journal.ts';
 

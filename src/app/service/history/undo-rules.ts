@@ -3,15 +3,15 @@
  * another client's change only if the user chose `overwrite`, and never writes an ACL that it does not fully know.
  */
 
-import { widensAccess } from '../../model/acl-comparison.ts';
-import type { Acl, Id } from '../../model/acl.ts';
-import { QUOTA_ROOT } from '../../model/quota-nodes.ts';
-import { isWithin, nodeName } from '../../model/zpath.ts';
-import type { BeforeImage, ItemAction } from '../../transfer/api.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
-import { dataPrint } from '../../transfer/prints.ts';
-import { areBareFolders, equalData, sameAcls, type Difference } from '../../transfer/record.ts';
-import { rightsOf } from '../../model/acl-rights.ts';
+import { widensAccess } from '../../../core/model/acl-comparison.ts';
+import type { Acl, Id } from '../../../core/model/acl.ts';
+import { QUOTA_ROOT } from '../../../core/model/quota-nodes.ts';
+import { isWithin, nodeName } from '../../../core/model/zpath.ts';
+import type { BeforeImage, ItemAction } from '../../../core/transfer/api.ts';
+import type { TransferTools } from '../../../core/transfer/ports.ts';
+import { dataPrint } from '../../../core/transfer/prints.ts';
+import { areBareFolders, equalData, sameAcls, type Difference } from '../../../core/transfer/record.ts';
+import { rightsOf } from '../../../core/model/acl-rights.ts';
 import type { KeptImage } from './entry.ts';
 import { findUndoObstacle, isPlaceholder } from './image-of.ts';
 import { matchesAclPrint, matchesRequestedAcl } from './written-acl.ts';

@@ -1,9 +1,9 @@
 /** Recognizes an ACL that this app wrote, although the server may store or show it differently. */
 
 import * as v from 'valibot';
-import { equalIds, isMasked, type Acl, type Id } from '../../model/acl.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
-import { aclPrint } from '../../transfer/prints.ts';
+import { equalIds, isMasked, type Acl, type Id } from '../../../core/model/acl.ts';
+import type { TransferTools } from '../../../core/transfer/ports.ts';
+import { aclPrint } from '../../../core/transfer/prints.ts';
 
 /** `aclPrint` cannot hash an ACL that the server expands, so it lists the entries after this prefix. */
 const AUTH_PREFIX = 'auth:';

@@ -1,19 +1,19 @@
 /** Both sides of one node of a comparison or a preview, read when they are asked for. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { TransferJob, TransferNode, TransferSide } from '../../contract/transfer.ts';
-import { UsageError } from '../../model/errors.ts';
-import { kindOfOwner } from '../../offline/life.ts';
-import type { PastTree } from '../../offline/past-tree.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { TransferJob, TransferNode, TransferSide } from '../../contract/jobs.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { kindOfOwner } from '../../../features/data-dir/core/life.ts';
+import type { PastTree } from '../../../features/data-dir/core/past-tree.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import { readWhole, type WholeNode } from '../nodes/whole-node.ts';
 import type { ExportFiles } from '../ports.ts';
 import type { OpenedFiles } from '../sources/opened-files.ts';
 import { plainData } from '../util/plain-bytes.ts';
-import { checkFile } from '../../transfer/format/open.ts';
-import { absolutePath } from '../../transfer/order.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
-import type { NodeRecord } from '../../transfer/record.ts';
+import { checkFile } from '../../../core/transfer/format/open.ts';
+import { absolutePath } from '../../../core/transfer/order.ts';
+import type { TransferTools } from '../../../core/transfer/ports.ts';
+import type { NodeRecord } from '../../../core/transfer/record.ts';
 
 export interface DifferenceParts {
   readonly connections: ConnectionsService;

@@ -1,11 +1,11 @@
 /** The exports on this machine: what one says of itself, and names for new ones. */
 
-import type { ExportFileInfo } from '../../contract/transfer.ts';
-import { UsageError } from '../../model/errors.ts';
+import type { ExportFileInfo } from '../../contract/jobs.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import type { ExportFiles, TransferPorts } from '../ports.ts';
-import { asWritten } from '../../transfer/format/as-written.ts';
-import { checkFile } from '../../transfer/format/open.ts';
-import { ExportReader } from '../../transfer/format/read.ts';
+import { asWritten } from '../../../core/transfer/format/as-written.ts';
+import { checkFile } from '../../../core/transfer/format/open.ts';
+import { ExportReader } from '../../../core/transfer/format/read.ts';
 
 const NAMES_TRIED_MAX = 1_000;
 /** Of a file's name without its ending; file systems stop at 255 bytes. */

@@ -3,7 +3,7 @@
 import type { HandlersOf } from '../context.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { Ports } from '../ports.ts';
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import type { Sources } from '../sources/sources.ts';
 import { readDifference } from './difference.ts';
 import { readFileInfo, suggestFile } from './export-info.ts';

@@ -1,7 +1,7 @@
 /** Looks up, checks and reopens the connections that a job reads from and writes to. */
 
-import type { AnyTransferWork, TransferWork } from '../../contract/transfer.ts';
-import { UsageError } from '../../model/errors.ts';
+import type { AnyTransferWork, TransferWork } from '../../contract/jobs.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { Ports } from '../ports.ts';
 import { newId } from '../util/ids.ts';

@@ -1,6 +1,6 @@
 /** What the feeds of its connections are told of a job that has ended. */
 
-import { kindOfWork, nodesWritten, type TransferJob } from '../../contract/transfer.ts';
+import { kindOfWork, nodesWritten, type TransferJob } from '../../contract/jobs.ts';
 import type { NewEntry } from '../connections/feed.ts';
 import { connectionsOf } from './works.ts';
 

@@ -1,7 +1,7 @@
 /** The report of a job: its items in the order of the tree, by action, a page at a time. Bounded. */
 
-import type { TransferAction, TransferItem } from '../../contract/transfer.ts';
-import { compareRelative } from '../../transfer/order.ts';
+import type { TransferAction, TransferItem } from '../../contract/jobs.ts';
+import { compareRelative } from '../../../core/transfer/order.ts';
 
 /** Items of one job that are kept in memory; beyond them there are only the job's counts. */
 export const ITEMS_MAX = 200_000;

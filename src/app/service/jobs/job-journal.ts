@@ -1,7 +1,7 @@
 /** Opens the History operation in which a job records what it overwrites or deletes. */
 
-import { kindOfWork, type TransferWork } from '../../contract/transfer.ts';
-import { topOf } from '../../model/zpath.ts';
+import { kindOfWork, type TransferWork } from '../../contract/jobs.ts';
+import { topOf } from '../../../core/model/zpath.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { Journal, OpenOperation } from '../history/journal.ts';
 import { mapProfileIds } from './job-connections.ts';

@@ -1,8 +1,8 @@
 /** A job as views see it, and as it is kept on disk: what it was asked, how far it is, how it ended. */
 
 import * as v from 'valibot';
-import { TransferItem, TransferJob, type AnyTransferWork } from '../../contract/transfer.ts';
-import type { JobEnd, JobProgress } from '../../transfer/api.ts';
+import { TransferItem, TransferJob, type AnyTransferWork } from '../../contract/jobs.ts';
+import type { JobEnd, JobProgress } from '../../../core/transfer/api.ts';
 import { toFailure } from '../failure.ts';
 
 /** What is known of a job when it begins. */

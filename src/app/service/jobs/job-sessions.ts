@@ -1,7 +1,7 @@
 /** Sessions of a job's own: opened as the connection's is, so that browsing is not slowed by what a job sends. */
 
-import type { ClientOptions, ZooKeeper } from '../../client/api.ts';
-import type { Id } from '../../model/acl.ts';
+import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
+import type { Id } from '../../../core/model/acl.ts';
 import { digestId } from '../acl/digest.ts';
 import { clientOptionsOf } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
@@ -9,7 +9,7 @@ import { networkOf } from '../../contract/access.ts';
 import { openWay, saslLoginOf } from '../connections/way.ts';
 import type { AskServer, Ports, Way } from '../ports.ts';
 import type { Credentials } from '../profiles/credentials.ts';
-import type { EndpointSource } from '../../transfer/endpoint.ts';
+import type { EndpointSource } from '../../../core/transfer/endpoint.ts';
 
 export interface SessionParts {
   readonly ports: Pick<Ports, 'transport' | 'openWay' | 'digests' | 'clock' | 'random' | 'logger' | 'hash'>;

@@ -1,9 +1,9 @@
 /** Jobs on disk: a record of each, its engine's log, and what was left or failed. What is a preview is not kept. */
 
-import type { Logger } from '../../base/logger.ts';
-import type { TransferItem, TransferJob } from '../../contract/transfer.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import type { TransferItem, TransferJob } from '../../contract/jobs.ts';
 import type { LogFolder } from '../ports.ts';
-import type { AppendLog } from '../../transfer/ports.ts';
+import type { AppendLog } from '../../../core/transfer/ports.ts';
 import { parseItem, parseStored, storedLine, type StoredJob } from './job-record.ts';
 
 /** Troubles of one job that are kept on disk. */

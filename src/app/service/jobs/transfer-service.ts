@@ -10,15 +10,15 @@ import type {
   TransferItem,
   TransferJob,
   TransferWork,
-} from '../../contract/transfer.ts';
-import { UsageError, ZooError } from '../../model/errors.ts';
+} from '../../contract/jobs.ts';
+import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { Tell } from '../context.ts';
 import { toFailure } from '../failure.ts';
 import type { Journal, OpenOperation } from '../history/journal.ts';
 import type { Ports } from '../ports.ts';
 import type { Notices } from '../app/notices.ts';
-import type { CreateJob, Job, JobEnd, JobItem, JobProgress } from '../../transfer/api.ts';
+import type { CreateJob, Job, JobEnd, JobItem, JobProgress } from '../../../core/transfer/api.ts';
 import { describeJob, mapProfileIds, reconnectWork, refuseReadOnly } from './job-connections.ts';
 import { feedEntriesOf } from './job-feed.ts';
 import { JobItems } from './job-items.ts';

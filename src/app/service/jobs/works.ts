@@ -1,14 +1,14 @@
 /** What a view asked for, as the job engine takes it: sessions, files, rules. */
 
-import type { AnyTransferWork, TransferSide, TransferWork } from '../../contract/transfer.ts';
-import { UsageError } from '../../model/errors.ts';
-import { refusePartial } from '../../offline/moments.ts';
-import { treeSide } from '../../offline/tree-session.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
+import type { AnyTransferWork, TransferSide, TransferWork } from '../../contract/jobs.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { refusePartial } from '../../../features/data-dir/core/moments.ts';
+import { treeSide } from '../../../features/data-dir/core/tree-session.ts';
+import type { TransferTools } from '../../../core/transfer/ports.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { ExportFiles } from '../ports.ts';
-import type { JobOptions, LiveSide, Side, Work } from '../../transfer/api.ts';
-import { anew } from '../../transfer/anew.ts';
+import type { JobOptions, LiveSide, Side, Work } from '../../../core/transfer/api.ts';
+import { anew } from '../../../core/transfer/anew.ts';
 import type { OpenedFiles } from '../sources/opened-files.ts';
 import { endpointSourceOf, type SessionParts } from './job-sessions.ts';
 

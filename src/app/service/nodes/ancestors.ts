@@ -1,14 +1,14 @@
 /** Finds the nearest existing ancestor of a new znode, whose ACL the znode and its missing parents inherit. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import { isRefused, statIfShown } from '../../client/presence.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { isRefused, statIfShown } from '../../../core/client/presence.ts';
 import { reason } from '../../contract/reasons.ts';
-import type { Acl, Id } from '../../model/acl.ts';
-import { ConnectionLostError, UsageError, isAnswer } from '../../model/errors.ts';
-import { inheritAcl } from '../../model/inherited-acl.ts';
-import type { Stat } from '../../model/stat.ts';
-import { parentPath } from '../../model/zpath.ts';
+import type { Acl, Id } from '../../../core/model/acl.ts';
+import { ConnectionLostError, UsageError, isAnswer } from '../../../core/model/errors.ts';
+import { inheritAcl } from '../../../core/model/inherited-acl.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import { parentPath } from '../../../core/model/zpath.ts';
 
 export interface NearestAncestor {
   readonly path: string;

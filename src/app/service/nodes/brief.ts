@@ -3,12 +3,12 @@
  * no value is read that is too long to be shown so.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Brief } from '../../contract/nodes.ts';
-import { KeeperError } from '../../model/errors.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import { withoutSecrets } from '../../values/secrets.ts';
-import { chainOf, valueText } from '../../values/value-text.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import { withoutSecrets } from '../../../core/values/secrets.ts';
+import { chainOf, valueText } from '../../../core/values/value-text.ts';
 import type { Source } from '../sources/source.ts';
 
 /** Longer values are told by their size. */

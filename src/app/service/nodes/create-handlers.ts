@@ -1,16 +1,16 @@
 /** Creates znodes for the window: they inherit their parent's ACL by default, and History can undo them. */
 
-import type { CancelSignal } from '../../base/signal.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Params, Result } from '../../contract/contract.ts';
 import type { CreatePlan } from '../../contract/nodes.ts';
-import { isMasked, type Id } from '../../model/acl.ts';
-import { asCommand } from '../../model/as-command.ts';
-import { CreateMode, isEphemeral, isSequential, isTtl, TTL_MS_MAX } from '../../model/create-mode.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError, UsageError } from '../../model/errors.ts';
-import { listCertainIdentities } from '../../model/acl-rights.ts';
-import { inheritAcl } from '../../model/inherited-acl.ts';
-import { createPathProblem, parentPath } from '../../model/zpath.ts';
+import { isMasked, type Id } from '../../../core/model/acl.ts';
+import { asCommand } from '../../../core/model/as-command.ts';
+import { CreateMode, isEphemeral, isSequential, isTtl, TTL_MS_MAX } from '../../../core/model/create-mode.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError, UsageError } from '../../../core/model/errors.ts';
+import { listCertainIdentities } from '../../../core/model/acl-rights.ts';
+import { inheritAcl } from '../../../core/model/inherited-acl.ts';
+import { createPathProblem, parentPath } from '../../../core/model/zpath.ts';
 import { identitiesOf, type IdentityParts } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import { readInfoOf } from '../connections/read-info.ts';

@@ -1,19 +1,19 @@
 /** Sends one create exactly once. If the reply is lost, the tree shows whether the server applied it. */
 
-import { equalBytes } from '../../base/bytes.ts';
-import type { Clock } from '../../base/clock.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ReplyInfo, ZooKeeper } from '../../client/api.ts';
-import { widensAccess } from '../../model/acl-comparison.ts';
-import type { Acl, Id } from '../../model/acl.ts';
-import { isEphemeral, isSequential, type CreateMode } from '../../model/create-mode.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { ConnectionLostError, KeeperError, ZooError, isAnswer } from '../../model/errors.ts';
-import { expandAuthEntries } from '../../model/inherited-acl.ts';
-import type { Stat } from '../../model/stat.ts';
-import { formatSequence, parentPath } from '../../model/zpath.ts';
-import { withTimeout } from '../../tasks/cancel.ts';
-import { mapPooled } from '../../tasks/pool.ts';
+import { equalBytes } from '../../../core/base/bytes.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ReplyInfo, ZooKeeper } from '../../../core/client/api.ts';
+import { widensAccess } from '../../../core/model/acl-comparison.ts';
+import type { Acl, Id } from '../../../core/model/acl.ts';
+import { isEphemeral, isSequential, type CreateMode } from '../../../core/model/create-mode.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { ConnectionLostError, KeeperError, ZooError, isAnswer } from '../../../core/model/errors.ts';
+import { expandAuthEntries } from '../../../core/model/inherited-acl.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import { formatSequence, parentPath } from '../../../core/model/zpath.ts';
+import { withTimeout } from '../../../core/tasks/cancel.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
 
 /** How long the check may take, including the wait for the session to reconnect. */
 const CHECK_TIMEOUT_MS = 10_000;

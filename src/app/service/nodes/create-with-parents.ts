@@ -1,10 +1,10 @@
 /** Creates a znode and its missing parents. The window, the console and chroot creation share this code. */
 
-import type { Acl } from '../../model/acl.ts';
-import { CreateMode, isContainer, isEphemeral, isSequential, isTtl } from '../../model/create-mode.ts';
-import { ZooError, isAnswer } from '../../model/errors.ts';
-import { restoreParentAcls, type ParentAcl } from '../../model/inherited-acl.ts';
-import type { Stat } from '../../model/stat.ts';
+import type { Acl } from '../../../core/model/acl.ts';
+import { CreateMode, isContainer, isEphemeral, isSequential, isTtl } from '../../../core/model/create-mode.ts';
+import { ZooError, isAnswer } from '../../../core/model/errors.ts';
+import { restoreParentAcls, type ParentAcl } from '../../../core/model/inherited-acl.ts';
+import type { Stat } from '../../../core/model/stat.ts';
 import type { CreatedZnode, CreateRecorder } from '../history/record-creates.ts';
 import { readNearestAncestor, type NearestAncestor } from './ancestors.ts';
 import { createOnce, type CreateRequest, type CreateResult, type CreateSession } from './create-once.ts';

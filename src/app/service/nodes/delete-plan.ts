@@ -1,7 +1,7 @@
 /** Decides which of the walked znodes a deletion takes. Every count that the user sees comes from this plan. */
 
 import type { ExpectedNode, SelectionSummary } from '../../contract/deletion.ts';
-import { parentPath } from '../../model/zpath.ts';
+import { parentPath } from '../../../core/model/zpath.ts';
 import type { PlannedNode, Walk } from './delete-preview.ts';
 
 const UNSELECTED_SAMPLE_MAX = 5;

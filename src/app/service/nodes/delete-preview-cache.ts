@@ -1,7 +1,7 @@
 /** Holds the newest deletion previews in memory. Each can be taken once, by its token, within ten minutes. */
 
-import type { Clock } from '../../base/clock.ts';
-import { UsageError } from '../../model/errors.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import type { DeletePlan } from './delete-plan.ts';
 
 const PREVIEWS_MAX = 8;

@@ -3,14 +3,14 @@
  * stat along, and no data). Bounded in requests under way and in nodes.
  */
 
-import { isAnswer } from '../../model/errors.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import { findStat, isRefused } from '../../client/presence.ts';
-import { isMasked } from '../../model/acl.ts';
-import type { Stat } from '../../model/stat.ts';
-import { joinPath } from '../../model/zpath.ts';
+import { isAnswer } from '../../../core/model/errors.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { findStat, isRefused } from '../../../core/client/presence.ts';
+import { isMasked } from '../../../core/model/acl.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { createCancel, throwIfCancelled } from '../../tasks/cancel.ts';
+import { createCancel, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 
 /** Requests of a walk under way at once. */
 const WALK_AT_ONCE_MAX = 32;

@@ -4,21 +4,21 @@
  * it, after finding out what became of the requests that were under way.
  */
 
-import type { Clock } from '../../base/clock.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import { Op } from '../../client/op.ts';
-import { statIfShown } from '../../client/presence.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { Op } from '../../../core/client/op.ts';
+import { statIfShown } from '../../../core/client/presence.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import type { DeleteOutcome } from '../../contract/deletion.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError, ZooError, isAnswer } from '../../model/errors.ts';
-import { parentPath } from '../../model/zpath.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError, ZooError, isAnswer } from '../../../core/model/errors.ts';
+import { parentPath } from '../../../core/model/zpath.ts';
 import { imageOrPlaceholder, isPlaceholder } from '../history/image-of.ts';
 import type { OpenOperation } from '../history/journal.ts';
 import { toFailure, makeFailure } from '../failure.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import type { BeforeImage } from '../../transfer/api.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import type { BeforeImage } from '../../../core/transfer/api.ts';
 import { readAfterLostReply } from './after-lost-reply.ts';
 import type { PlannedNode } from './delete-preview.ts';
 

@@ -3,18 +3,18 @@
  * token, once, so that it takes what was shown and nothing else.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { Params, Result } from '../../contract/contract.ts';
-import { asCommand } from '../../model/as-command.ts';
-import { UsageError } from '../../model/errors.ts';
-import { joinPath, pathLineage, pathProblem } from '../../model/zpath.ts';
+import { asCommand } from '../../../core/model/as-command.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { joinPath, pathLineage, pathProblem } from '../../../core/model/zpath.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { Tell } from '../context.ts';
 import type { Journal } from '../history/journal.ts';
 import type { Ports } from '../ports.ts';
 import { newId } from '../util/ids.ts';
-import { createThrottle } from '../../tasks/throttle.ts';
+import { createThrottle } from '../../../core/tasks/throttle.ts';
 import { planDeletion, type DeletePlan } from './delete-plan.ts';
 import { DeletePreviewCache } from './delete-preview-cache.ts';
 import { walkSubtree } from './delete-preview.ts';

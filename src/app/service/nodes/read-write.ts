@@ -1,11 +1,11 @@
 /** Reading and writing a node's data. A write names the version that was shown; a conflict brings what stands there now. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { findStat } from '../../client/presence.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { findStat } from '../../../core/client/presence.ts';
 import type { Params } from '../../contract/contract.ts';
 import type { NodeValue, WriteOutcome } from '../../contract/nodes.ts';
-import { asCommand } from '../../model/as-command.ts';
-import { isAnswer } from '../../model/errors.ts';
+import { asCommand } from '../../../core/model/as-command.ts';
+import { isAnswer } from '../../../core/model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { OtherNode, type Kept } from '../history/keep.ts';
 import { readInfoOf } from '../connections/read-info.ts';

@@ -1,7 +1,7 @@
 /** Remembers the ACLs of znodes, because a server cannot report them once the znodes are deleted. */
 
-import { OPEN_ACL, equalAcls, isMasked, type Acl } from '../../model/acl.ts';
-import type { Stat } from '../../model/stat.ts';
+import { OPEN_ACL, equalAcls, isMasked, type Acl } from '../../../core/model/acl.ts';
+import type { Stat } from '../../../core/model/stat.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 
 export function rememberAcl({ notes }: OpenConnection, path: string, acl: readonly Acl[], stat: Stat): void {

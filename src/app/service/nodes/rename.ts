@@ -4,15 +4,15 @@
  * version that was copied, and is in the journal before.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { MultiOp } from '../../client/api.ts';
-import { Op } from '../../client/op.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { MultiOp } from '../../../core/client/api.ts';
+import { Op } from '../../../core/client/op.ts';
 import type { Params, Result } from '../../contract/contract.ts';
-import { asCommand } from '../../model/as-command.ts';
-import { UsageError } from '../../model/errors.ts';
-import { isWithin, parentPath, pathProblem } from '../../model/zpath.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import type { BeforeImage } from '../../transfer/api.ts';
+import { asCommand } from '../../../core/model/as-command.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { isWithin, parentPath, pathProblem } from '../../../core/model/zpath.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import type { BeforeImage } from '../../../core/transfer/api.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { imageOf } from '../history/image-of.ts';
 import { sendRecordedMulti, type MultiDeps } from '../history/record-multi.ts';

@@ -1,4 +1,4 @@
-import { isSystemPath, type SystemScope } from '../../transfer/rules.ts';
+import { isSystemPath, type SystemScope } from '../../../core/transfer/rules.ts';
 
 /** ZooKeeper refuses to delete these (PrepRequestProcessor). The quotas below them can be deleted. */
 const ZOOKEEPER_PATHS: readonly string[] = ['/zookeeper', '/zookeeper/quota', '/zookeeper/config'];

@@ -1,11 +1,11 @@
 /** A node with all that a session can read of it, at once: to be kept, or to be set beside another. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import { isMasked } from '../../model/acl.ts';
-import { KeeperError } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
-import type { NodeRecord } from '../../transfer/record.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { isMasked } from '../../../core/model/acl.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import type { NodeRecord } from '../../../core/transfer/record.ts';
 
 export type WholeNode = Pick<NodeRecord, 'data' | 'acl' | 'aclMasked' | 'kind' | 'ttlMs'> & { readonly stat: Stat };
 

@@ -2,8 +2,8 @@
 
 import { direct, type Access } from '../../contract/access.ts';
 import type { Profile } from '../../contract/connections.ts';
-import { plainConnectString } from '../../model/connect-string.ts';
-import { UsageError } from '../../model/errors.ts';
+import { plainConnectString } from '../../../core/model/connect-string.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 
 const SHOWN_MAX = 20;
 

@@ -1,7 +1,7 @@
 /** Secrets of a profile's auth entries: where they are kept, and what goes over the wire. */
 
-import { encodeUtf8 } from '../../base/text.ts';
-import type { AuthInfo } from '../../client/api.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
+import type { AuthInfo } from '../../../core/client/api.ts';
 import type { ProfileDraft } from '../../contract/connections.ts';
 import { ACCESS_SECRETS, type AccessSecretName } from '../../contract/access.ts';
 import type { AccessSecrets, SecretStore } from '../ports.ts';

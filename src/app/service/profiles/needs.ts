@@ -7,7 +7,7 @@
 import { ACCESS_SECRETS, type AccessSecretName } from '../../contract/access.ts';
 import type { Need, Profile } from '../../contract/connections.ts';
 import { reason } from '../../contract/reasons.ts';
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import type { AccessSecrets, SecretStore } from '../ports.ts';
 import { accessNeedId, accessSecretKey, secretKey, type Credentials, type GivenSecret } from './credentials.ts';
 

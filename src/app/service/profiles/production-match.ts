@@ -2,9 +2,9 @@
 
 import { isTunnelled, type Access } from '../../contract/access.ts';
 import type { Profile } from '../../contract/connections.ts';
-import { readConnectString } from '../../model/connect-string.ts';
-import { addressBytes } from '../../model/ip-address.ts';
-import { isLoopback, placeOf, type HostPort } from '../../model/server-names.ts';
+import { readConnectString } from '../../../core/model/connect-string.ts';
+import { addressBytes } from '../../../core/model/ip-address.ts';
+import { isLoopback, placeOf, type HostPort } from '../../../core/model/server-names.ts';
 
 export interface ConnectionTarget {
   readonly connectString: string;

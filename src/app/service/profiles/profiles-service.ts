@@ -4,19 +4,19 @@
  */
 
 import * as v from 'valibot';
-import { Emitter, type Event } from '../../base/emitter.ts';
-import type { Random } from '../../base/random.ts';
-import { errorMessage } from '../../base/thrown.ts';
+import { Emitter, type Event } from '../../../core/base/emitter.ts';
+import type { Random } from '../../../core/base/random.ts';
+import { errorMessage } from '../../../core/base/thrown.ts';
 import { ACCESS_SECRETS, type AccessSecretName } from '../../contract/access.ts';
 import { Profile, type ProfileDraft } from '../../contract/connections.ts';
-import { plainConnectString } from '../../model/connect-string.ts';
-import { UsageError } from '../../model/errors.ts';
+import { plainConnectString } from '../../../core/model/connect-string.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import { openDocument, readDocument, type DocumentSpec } from '../app/documents.ts';
 import type { Notices } from '../app/notices.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { SecretStore, Store } from '../ports.ts';
 import { newId } from '../util/ids.ts';
-import { parseConnectString } from '../../client/connect-string.ts';
+import { parseConnectString } from '../../../core/client/connect-string.ts';
 import { accessSecretKey, secretKey } from './credentials.ts';
 import type { Needs } from './needs.ts';
 

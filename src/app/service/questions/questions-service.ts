@@ -3,8 +3,8 @@
  * answered once, shown by one view at a time, and gone when whoever asked takes it back.
  */
 
-import type { Random } from '../../base/random.ts';
-import { onCancel } from '../../base/signal.ts';
+import type { Random } from '../../../core/base/random.ts';
+import { onCancel } from '../../../core/base/signal.ts';
 import type { Question } from '../../contract/questions.ts';
 import type { Caller, HandlersOf, Tell } from '../context.ts';
 import type { AskPerson, WayAnswer } from '../ports.ts';

@@ -1,15 +1,15 @@
 /** An export as a source. Its root is `/`, as with a chroot; nothing in it changes. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { encodeUtf8 } from '../../base/text.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
 import type { NodeValue } from '../../contract/nodes.ts';
 import type { ReadInfo } from '../../contract/shapes.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError, UsageError } from '../../model/errors.ts';
-import { relativePath } from '../../transfer/order.ts';
-import type { IndexedFile } from '../../transfer/format/index-file.ts';
-import type { IndexedNode } from '../../transfer/format/node-index.ts';
-import type { NodeRecord } from '../../transfer/record.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError, UsageError } from '../../../core/model/errors.ts';
+import { relativePath } from '../../../core/transfer/order.ts';
+import type { IndexedFile } from '../../../core/transfer/format/index-file.ts';
+import type { IndexedNode } from '../../../core/transfer/format/node-index.ts';
+import type { NodeRecord } from '../../../core/transfer/record.ts';
 import { plainData } from '../util/plain-bytes.ts';
 import type { Source } from './source.ts';
 

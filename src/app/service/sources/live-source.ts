@@ -1,6 +1,6 @@
 /** A live ensemble as a source: the session of an open connection. */
 
-import type { Clock } from '../../base/clock.ts';
+import type { Clock } from '../../../core/base/clock.ts';
 import { readAcl } from '../acl/acl-service.ts';
 import { identitiesOf, type IdentityParts } from '../acl/identities.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';

@@ -3,25 +3,25 @@
  * Must hold: a file is gone through once, also where two views open it at the same time.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
 import { PROFILE_DEFAULTS, type ConnectionState } from '../../contract/connections.ts';
 import type { StillSource } from '../../contract/sources.ts';
-import type { SessionDeeds } from '../../contract/transfer.ts';
-import { UsageError } from '../../model/errors.ts';
-import { DataDir } from '../../offline/data-dir.ts';
-import { newestTree } from '../../offline/moments.ts';
-import type { PastTree } from '../../offline/past-tree.ts';
-import type { DataDisk, ReadWatch } from '../../offline/ports.ts';
-import { createCancel } from '../../tasks/cancel.ts';
-import { createThrottle } from '../../tasks/throttle.ts';
-import { indexFile, type IndexedFile } from '../../transfer/format/index-file.ts';
+import type { SessionDeeds } from '../../contract/jobs.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { DataDir } from '../../../features/data-dir/core/data-dir.ts';
+import { newestTree } from '../../../features/data-dir/core/moments.ts';
+import type { PastTree } from '../../../features/data-dir/core/past-tree.ts';
+import type { DataDisk, ReadWatch } from '../../../features/data-dir/core/ports.ts';
+import { createCancel } from '../../../core/tasks/cancel.ts';
+import { createThrottle } from '../../../core/tasks/throttle.ts';
+import { indexFile, type IndexedFile } from '../../../core/transfer/format/index-file.ts';
 import type { Tell } from '../context.ts';
-import { OpenDataDir, treeFor } from '../data-dir/open-data-dir.ts';
-import { PastSessions } from '../data-dir/past-sessions.ts';
+import { OpenDataDir, treeFor } from '../../../features/data-dir/service/open-data-dir.ts';
+import { PastSessions } from '../../../features/data-dir/service/past-sessions.ts';
 import type { Ports } from '../ports.ts';
-import { RememberedSessions } from '../sessions/remembered.ts';
+import { RememberedSessions } from '../../../features/sessions/service/remembered.ts';
 import { newId } from '../util/ids.ts';
-import { dataDirFacts, dataDirSource } from './data-dir-source.ts';
+import { dataDirFacts, dataDirSource } from '../../../features/data-dir/service/data-dir-source.ts';
 import { fileSource, type FileName } from './file-source.ts';
 import type { Source } from './source.ts';
 

@@ -4,11 +4,11 @@
  * KeeperError NoNode whatever the source is; nothing asks for all nodes at once.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Result } from '../../contract/contract.ts';
 import type { Children, NodeValue, RowStat } from '../../contract/nodes.ts';
-import type { TransferSide } from '../../contract/transfer.ts';
-import type { ServerTraits } from '../../model/capabilities.ts';
+import type { TransferSide } from '../../contract/jobs.ts';
+import type { ServerTraits } from '../../../core/model/capabilities.ts';
 
 export interface ListWish {
   /** More children than this are counted and not listed; null: all are listed. */

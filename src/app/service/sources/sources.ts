@@ -1,6 +1,6 @@
 /** All that is open and has nodes in it, by the id that views know it by; and the handlers of everything that reads them. */
 
-import type { TransferSide, TransferWork } from '../../contract/transfer.ts';
+import type { TransferSide, TransferWork } from '../../contract/jobs.ts';
 import type { IdentityParts } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf, Tell } from '../context.ts';

@@ -3,10 +3,10 @@
  * the number of children comes from the row's stat if that is fresh, else from one exists before.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Children } from '../../contract/nodes.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError } from '../../model/errors.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { readInfoOf } from '../connections/read-info.ts';
 import type { ListWish } from '../sources/source.ts';

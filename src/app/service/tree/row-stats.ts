@@ -7,16 +7,16 @@
  * the node's aversion changes.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { RowStat } from '../../contract/nodes.ts';
 import type { InferOutput } from 'valibot';
-import { KeeperError } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
-import { rightsOf } from '../../model/acl-rights.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import { rightsOf } from '../../../core/model/acl-rights.ts';
 import type { Identities } from '../connections/notes.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { rememberAcl } from '../nodes/remember-acl.ts';
-import { mapPooled } from '../../tasks/pool.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
 
 type Row = InferOutput<typeof RowStat>;
 

@@ -1,6 +1,6 @@
 /** Ids that nobody guesses and nobody chose: profiles, connections, previews. */
 
-import type { Random } from '../../base/random.ts';
+import type { Random } from '../../../core/base/random.ts';
 
 /** 16 lower-case hex digits. */
 export function newId(random: Random): string {

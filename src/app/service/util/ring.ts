@@ -1,6 +1,6 @@
 /** The newest entries of an endless list, each with a number that counts up from 1 without gaps. */
 
-import { invariant } from '../../base/invariant.ts';
+import { invariant } from '../../../core/base/invariant.ts';
 
 export class Ring<T extends { readonly seq: number }> {
   readonly #entriesMax: number;

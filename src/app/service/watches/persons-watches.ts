@@ -3,12 +3,12 @@
  * its watcher; the feed asks for that right after.
  */
 
-import type { Clock } from '../../base/clock.ts';
-import type { WatchedEvent, Watcher, ZooKeeper } from '../../client/api.ts';
-import { isRefused } from '../../client/presence.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { WatchedEvent, Watcher, ZooKeeper } from '../../../core/client/api.ts';
+import { isRefused } from '../../../core/client/presence.ts';
 import type { WatchInfo } from '../../contract/watches.ts';
-import { EventType } from '../../model/watch.ts';
-import { createThrottle, type Throttle } from '../../tasks/throttle.ts';
+import { EventType } from '../../../core/model/watch.ts';
+import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 
 /** Longer values are not put into the feed. */
 export const FEED_VALUE_BYTES_MAX = 4_096;

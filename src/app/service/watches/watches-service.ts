@@ -1,15 +1,15 @@
 /** The handlers of `watches.*`, `feed.*` and `requests.*`: watches that a person sets, and what they saw. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { WatchInfo } from '../../contract/watches.ts';
-import { UsageError, ZooError, isAnswer } from '../../model/errors.ts';
-import { AddWatchMode, WatcherType } from '../../model/watch.ts';
+import { UsageError, ZooError, isAnswer } from '../../../core/model/errors.ts';
+import { AddWatchMode, WatcherType } from '../../../core/model/watch.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { HandlersOf } from '../context.ts';
 import type { Ports } from '../ports.ts';
-import { createCancel } from '../../tasks/cancel.ts';
+import { createCancel } from '../../../core/tasks/cancel.ts';
 import { newId } from '../util/ids.ts';
 import { FEED_VALUE_BYTES_MAX, type PersonsWatch } from './persons-watches.ts';
 

@@ -29,7 +29,7 @@ import {
   Upload,
 } from '@lucide/vue';
 import type { Component } from 'vue';
-import { mayHaveQuota, quotaSubject } from '../../model/quota-nodes.ts';
+import { mayHaveQuota, quotaSubject } from '../../../core/model/quota-nodes.ts';
 
 /** What a command is asked to work on. */
 export interface Subject {

@@ -1,7 +1,7 @@
 /** Connect strings for the dialog: the servers as text, and a fault that names a message under `connection.problem`. */
 
-import { readConnectString as read, type ConnectFault } from '../../model/connect-string.ts';
-import { formatAddress } from '../../model/server-names.ts';
+import { readConnectString as read, type ConnectFault } from '../../../core/model/connect-string.ts';
+import { formatAddress } from '../../../core/model/server-names.ts';
 
 export type ConnectString =
   | { readonly ok: true; readonly servers: readonly string[]; readonly chroot: string | null }

@@ -1,6 +1,6 @@
 /** Paths by a few of their letters, as editors find files. */
 
-import { decodedName } from '../../model/zpath.ts';
+import { decodedName } from '../../../core/model/zpath.ts';
 
 function hasInOrder(text: string, letters: string): boolean {
   let at = -1;

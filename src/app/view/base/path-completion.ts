@@ -1,7 +1,7 @@
 /** What the path bar offers while a path is being typed. */
 
-import { readVisible } from '../../model/visible-text.ts';
-import { joinPath, pathProblem } from '../../model/zpath.ts';
+import { readVisible } from '../../../core/model/visible-text.ts';
+import { joinPath, pathProblem } from '../../../core/model/zpath.ts';
 import { nameFilter } from './tree/name-filter.ts';
 
 /** The node whose children are asked for, and what their names must begin with. */

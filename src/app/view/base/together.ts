@@ -1,6 +1,6 @@
 /** Many nodes as one subject of work: the node above them all, and which below it. */
 
-import { isWithin, parentPath } from '../../model/zpath.ts';
+import { isWithin, parentPath } from '../../../core/model/zpath.ts';
 
 export interface Together {
   readonly path: string;

@@ -1,6 +1,6 @@
 /** Why a path is refused, in the language in force. */
 
-import { pathFault } from '../../model/zpath.ts';
+import { pathFault } from '../../../core/model/zpath.ts';
 import { useText } from './use-text.ts';
 
 /** @returns one clause for a path, or null when it is valid; the rules are those of model/zpath.ts */

@@ -1,7 +1,7 @@
 /** Messages and formats for components: `const { t } = useText()`. */
 
 import { computed, type ComputedRef } from 'vue';
-import { harmless, visible } from '../../model/visible-text.ts';
+import { harmless, visible } from '../../../core/model/visible-text.ts';
 import { causeIn } from './causes.ts';
 import { i18n, type Language, type MessageKey } from './i18n.ts';
 

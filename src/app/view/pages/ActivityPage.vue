@@ -5,11 +5,11 @@ import { computed, watchEffect } from 'vue';
 import EmptyState from '../components/base/EmptyState.vue';
 import Tabs from '../components/base/Tabs.vue';
 import HistoryView from '../components/history/HistoryView.vue';
-import JobDetail from '../components/transfer/JobDetail.vue';
-import JobRow from '../components/transfer/JobRow.vue';
+import JobDetail from '../components/jobs/JobDetail.vue';
+import JobRow from '../components/jobs/JobRow.vue';
 import { useText } from '../i18n/use-text.ts';
 import { useActivityStore } from '../stores/activity.ts';
-import { useTransfersStore } from '../stores/transfers.ts';
+import { useTransfersStore } from '../stores/jobs.ts';
 
 const { t } = useText();
 const activity = useActivityStore();

@@ -28,7 +28,7 @@ import { useProfilesStore } from '../stores/profiles.ts';
 import { useTreeStore } from '../stores/tree.ts';
 import { useWorkbenchStore } from '../stores/workbench.ts';
 
-const TimeLine = defineAsyncComponent(() => import('../components/data-dir/TimeLine.vue'));
+const TimeLine = defineAsyncComponent(() => import('../../../features/data-dir/view/TimeLine.vue'));
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();

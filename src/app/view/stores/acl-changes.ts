@@ -1,7 +1,7 @@
 /** Detects ACL changes made by this app. ZooKeeper has no watch for ACLs, so open views must be refreshed this way. */
 
 import { onScopeDispose } from 'vue';
-import { isWithin } from '../../model/zpath.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
 import { backend } from './backend.ts';
 
 /**

@@ -3,8 +3,8 @@
 import type { Result } from '../../contract/contract.ts';
 import type { AclValue } from '../../contract/nodes.ts';
 import type { Failure } from '../../contract/shapes.ts';
-import type { AclChangeMode } from '../../model/acl-change.ts';
-import { equalAcls, type Acl } from '../../model/acl.ts';
+import type { AclChangeMode } from '../../../core/model/acl-change.ts';
+import { equalAcls, type Acl } from '../../../core/model/acl.ts';
 
 export type AclWriteOutcome = Result<'acl.write'>;
 

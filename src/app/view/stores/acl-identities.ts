@@ -1,7 +1,7 @@
 /** Loads the identities of a session, which are needed to resolve `auth` entries and to predict a lockout. */
 
 import { shallowRef, watch, type ShallowRef } from 'vue';
-import type { SessionIdentities } from '../../model/acl-rights.ts';
+import type { SessionIdentities } from '../../../core/model/acl-rights.ts';
 import { backend } from './backend.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** Derives the preview of a subtree change, and the job that applies it, from a scan and the edited table. Pure. */
 
 import type { AclScan, PathSample } from '../../contract/acl-editor.ts';
-import type { TransferWork } from '../../contract/transfer.ts';
+import type { TransferWork } from '../../contract/jobs.ts';
 import {
   aclKey,
   applyAclChange,
@@ -10,9 +10,9 @@ import {
   risksLockout,
   type AclAssessment,
   type AclChangeMode,
-} from '../../model/acl-change.ts';
-import { rightsOf, type SessionIdentities } from '../../model/acl-rights.ts';
-import type { Acl } from '../../model/acl.ts';
+} from '../../../core/model/acl-change.ts';
+import { rightsOf, type SessionIdentities } from '../../../core/model/acl-rights.ts';
+import type { Acl } from '../../../core/model/acl.ts';
 
 export type { PathSample };
 

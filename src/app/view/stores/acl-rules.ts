@@ -1,6 +1,6 @@
 /** What can be said about an ACL while it is edited: entries that no server would take. Pure. */
 
-import { equalIds, type Acl, type Id } from '../../model/acl.ts';
+import { equalIds, type Acl, type Id } from '../../../core/model/acl.ts';
 
 export const SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as const;
 

@@ -2,8 +2,8 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
-import type { AclChangeMode } from '../../model/acl-change.ts';
-import type { Acl } from '../../model/acl.ts';
+import type { AclChangeMode } from '../../../core/model/acl-change.ts';
+import type { Acl } from '../../../core/model/acl.ts';
 import { onAclsChanged } from './acl-changes.ts';
 import {
   aclAfterRead,

@@ -6,8 +6,8 @@
 import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
 import type { Brief } from '../../contract/nodes.ts';
 import type { Failure } from '../../contract/shapes.ts';
-import { readVisible } from '../../model/visible-text.ts';
-import { joinPath, nodeName, parentPath } from '../../model/zpath.ts';
+import { readVisible } from '../../../core/model/visible-text.ts';
+import { joinPath, nodeName, parentPath } from '../../../core/model/zpath.ts';
 import { NewestWork, type Steps } from '../base/steps.ts';
 import { Matches } from '../base/tree/name-filter.ts';
 import { findName, NATURAL } from '../base/tree/name-order.ts';

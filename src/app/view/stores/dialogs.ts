@@ -8,7 +8,7 @@ import { shallowRef } from 'vue';
 import type { Profile, ProfileDraft, SessionEnding } from '../../contract/connections.ts';
 import type { ExpectedNode } from '../../contract/deletion.ts';
 import type { HistoryOperation } from '../../contract/history.ts';
-import type { TransferWork } from '../../contract/transfer.ts';
+import type { TransferWork } from '../../contract/jobs.ts';
 import { draftOf } from './profiles.ts';
 
 /** What a search looked for in values. */

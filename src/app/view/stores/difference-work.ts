@@ -1,6 +1,6 @@
 /** Turns selected differences of a comparison into a write job. */
 
-import type { TransferWork } from '../../contract/transfer.ts';
+import type { TransferWork } from '../../contract/jobs.ts';
 import type { ChosenNode } from '../base/difference-choice.ts';
 
 /**

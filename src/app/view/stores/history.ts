@@ -4,7 +4,7 @@ import { defineStore } from 'pinia';
 import { shallowReactive, shallowRef } from 'vue';
 import type { Result } from '../../contract/contract.ts';
 import type { HistoryOperation } from '../../contract/history.ts';
-import type { TransferJob, TransferNode } from '../../contract/transfer.ts';
+import type { TransferJob, TransferNode } from '../../contract/jobs.ts';
 import { backend } from './backend.ts';
 
 export type { HistoryEntry, HistoryOperation } from '../../contract/history.ts';

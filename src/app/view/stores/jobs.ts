@@ -10,7 +10,7 @@ import type {
   TransferJob,
   TransferNode,
   TransferWork,
-} from '../../contract/transfer.ts';
+} from '../../contract/jobs.ts';
 import { downloadFile, uploadFile } from '../api/host-files.ts';
 import { backend, onReconnect } from './backend.ts';
 
@@ -21,8 +21,8 @@ export type {
   TransferNode,
   TransferSide,
   TransferWork,
-} from '../../contract/transfer.ts';
-export { kindOfWork, nodesWritten, type JobKind } from '../../contract/transfer.ts';
+} from '../../contract/jobs.ts';
+export { kindOfWork, nodesWritten, type JobKind } from '../../contract/jobs.ts';
 export type ExportFiles = Result<'transfer.files'>;
 export type JobControl = Params<'transfer.control'>['action'];
 

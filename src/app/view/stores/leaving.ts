@@ -3,13 +3,13 @@
 import { defineStore } from 'pinia';
 import { shallowRef, watch } from 'vue';
 import type { LeaveAnswer } from '../../contract/window.ts';
-import { visible } from '../../model/visible-text.ts';
+import { visible } from '../../../core/model/visible-text.ts';
 import { activateWindow } from './activate-window.ts';
 import { useAppStore } from './app.ts';
 import { backend } from './backend.ts';
 import { useConnectionsStore } from './connections.ts';
 import { useDialogsStore } from './dialogs.ts';
-import { isRunning, useTransfersStore, type TransferJob } from './transfers.ts';
+import { isRunning, useTransfersStore, type TransferJob } from './jobs.ts';
 import { useUnsavedStore } from './unsaved.ts';
 
 export interface Losses {

@@ -6,7 +6,7 @@
 
 import type { NodeValue, WriteOutcome } from '../../contract/nodes.ts';
 import type { Failure, ReadInfo } from '../../contract/shapes.ts';
-import type { Stat } from '../../model/stat.ts';
+import type { Stat } from '../../../core/model/stat.ts';
 import type { LayeredEdit } from '../editor/value/layered-value.ts';
 
 export type NodeData = NodeValue['data'];

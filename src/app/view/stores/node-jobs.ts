@@ -4,7 +4,7 @@ import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
 import type { Params, Result } from '../../contract/contract.ts';
 import type { DeletePreview, RenamePreview } from '../../contract/nodes.ts';
-import type { Stat } from '../../model/stat.ts';
+import type { Stat } from '../../../core/model/stat.ts';
 import { backend } from './backend.ts';
 
 export { NODE_KINDS } from '../../contract/nodes.ts';

@@ -1,7 +1,7 @@
 /** A node as it stands, read once beside something else, with no watch and no place in the editor. */
 
 import { defineStore } from 'pinia';
-import type { TransferNode } from '../../contract/transfer.ts';
+import type { TransferNode } from '../../contract/jobs.ts';
 import { ApiError } from '../api/api-client.ts';
 import { backend } from './backend.ts';
 

@@ -1,6 +1,6 @@
 /** How open nodes are read, and read again when the server says that they changed. */
 
-import { parentPath } from '../../model/zpath.ts';
+import { parentPath } from '../../../core/model/zpath.ts';
 import type { EventPayload } from '../../contract/contract.ts';
 import type { NodeValue } from '../../contract/nodes.ts';
 import { settleEdits } from '../base/pending-edits.ts';

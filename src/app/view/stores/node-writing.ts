@@ -1,6 +1,6 @@
 /** How edits of open nodes are made, saved, compared and given up. */
 
-import type { Stat } from '../../model/stat.ts';
+import type { Stat } from '../../../core/model/stat.ts';
 import { settleEdits } from '../base/pending-edits.ts';
 import type { LayeredEdit } from '../editor/value/layered-value.ts';
 import { backend, failureOf } from './backend.ts';

@@ -5,13 +5,13 @@
 
 import { defineStore } from 'pinia';
 import type { Failure } from '../../contract/shapes.ts';
-import { joinPath } from '../../model/zpath.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
 import { betweenFrames } from '../base/steps.ts';
 import { NATURAL } from '../base/tree/name-order.ts';
 import type { Names } from '../base/tree/names.ts';
 import { sortVector } from '../base/tree/sort-names.ts';
 import { backend, failureOf } from './backend.ts';
-import { useSearchStore } from './search.ts';
+import { useSearchStore } from '../../../features/search/view/store.ts';
 import { useTreeStore } from './tree.ts';
 import { useWorkbenchStore } from './workbench.ts';
 

@@ -6,7 +6,7 @@ import { useAppStore } from './app.ts';
 import { backend } from './backend.ts';
 import { healthOf, useConnectionsStore } from './connections.ts';
 import { DEFAULT_LAYOUT } from './layout.ts';
-import { isWithin } from '../../model/zpath.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
 import { pathMeant } from './tree/existence.ts';
 import { nextAfter } from './tree/next-after.ts';
 import { TreeSession } from './tree/tree-session.ts';

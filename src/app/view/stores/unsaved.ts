@@ -4,7 +4,7 @@ import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import { settleEdits } from '../base/pending-edits.ts';
 import { useAclStore } from './acl.ts';
-import { useConfigurationStore } from './configuration.ts';
+import { useConfigurationStore } from '../../../features/configuration/view/store.ts';
 import { useConnectionsStore } from './connections.ts';
 import { useNodeStore } from './node.ts';
 import { useWorkbenchStore } from './workbench.ts';

@@ -1,7 +1,7 @@
 /** How somebody chose to look at values, kept by the window for each saved connection and kind of path. */
 
-import { LAYER_NAMES, type LayerName } from '../../values/layers.ts';
-import { READER_NAMES, type ReaderName } from '../../values/readers.ts';
+import { LAYER_NAMES, type LayerName } from '../../../core/values/layers.ts';
+import { READER_NAMES, type ReaderName } from '../../../core/values/readers.ts';
 import { VIEW_MODES, type ViewMode } from '../editor/value/view-mode.ts';
 
 /** Ways to look at the same text. */

@@ -1,14 +1,14 @@
 /** Reads the nodes of one change to many, and writes it. */
 
-import { MANY_BYTES_MAX, type OneOfMany } from '../../contract/many.ts';
-import { isAnswer } from '../../model/errors.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import type { IdentityParts } from '../acl/identities.ts';
-import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { HandlersOf } from '../context.ts';
-import type { Journal } from '../history/journal.ts';
-import type { Ports } from '../ports.ts';
-import type { Sources } from '../sources/sources.ts';
+import { MANY_BYTES_MAX, type OneOfMany } from '../contract.ts';
+import { isAnswer } from '../../../core/model/errors.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import type { IdentityParts } from '../../../app/service/acl/identities.ts';
+import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
+import type { HandlersOf } from '../../../app/service/context.ts';
+import type { Journal } from '../../../app/service/history/journal.ts';
+import type { Ports } from '../../../app/service/ports.ts';
+import type { Sources } from '../../../app/service/sources/sources.ts';
 import { writeAcls } from './write-acls.ts';
 import { writeValues } from './write-values.ts';
 

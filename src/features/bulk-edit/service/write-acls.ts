@@ -1,26 +1,26 @@
 /** Sets one ACL on many znodes. Each znode is journaled first, and is written only if it has the previewed aversion. */
 
-import type { Clock } from '../../base/clock.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { Params, Result } from '../../contract/contract.ts';
-import { resolveAuthEntries } from '../../model/acl-change.ts';
-import type { SessionIdentities } from '../../model/acl-rights.ts';
-import { isMasked, type Acl } from '../../model/acl.ts';
-import { asCommand } from '../../model/as-command.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { isAnswer, KeeperError, UsageError } from '../../model/errors.ts';
-import { topOf } from '../../model/zpath.ts';
-import { throwIfCancelled } from '../../tasks/cancel.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
-import { aclPrint } from '../../transfer/prints.ts';
-import { identitiesOf, type IdentityParts } from '../acl/identities.ts';
-import { setAclOnce } from '../acl/set-acl-once.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import { toFailure } from '../failure.ts';
-import { imageOf } from '../history/image-of.ts';
-import type { Journal, OpenOperation } from '../history/journal.ts';
-import { mayHaveWritten } from '../history/keep.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { Params, Result } from '../../../app/contract/contract.ts';
+import { resolveAuthEntries } from '../../../core/model/acl-change.ts';
+import type { SessionIdentities } from '../../../core/model/acl-rights.ts';
+import { isMasked, type Acl } from '../../../core/model/acl.ts';
+import { asCommand } from '../../../core/model/as-command.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { isAnswer, KeeperError, UsageError } from '../../../core/model/errors.ts';
+import { topOf } from '../../../core/model/zpath.ts';
+import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import type { TransferTools } from '../../../core/transfer/ports.ts';
+import { aclPrint } from '../../../core/transfer/prints.ts';
+import { identitiesOf, type IdentityParts } from '../../../app/service/acl/identities.ts';
+import { setAclOnce } from '../../../app/service/acl/set-acl-once.ts';
+import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
+import { toFailure } from '../../../app/service/failure.ts';
+import { imageOf } from '../../../app/service/history/image-of.ts';
+import type { Journal, OpenOperation } from '../../../app/service/history/journal.ts';
+import { mayHaveWritten } from '../../../app/service/history/keep.ts';
 
 const MAX_CONCURRENCY = 16;
 /** The number of znodes that are journaled together, with their data. */

@@ -3,26 +3,26 @@
  * in the journal before, all of them as one operation.
  */
 
-import type { Clock } from '../../base/clock.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ReplyInfo } from '../../client/api.ts';
-import { Op } from '../../client/op.ts';
-import type { ValueChange, ValuesOutcome } from '../../contract/many.ts';
-import { asCommand } from '../../model/as-command.ts';
-import { ConnectionLostError, ZooError, isAnswer } from '../../model/errors.ts';
-import { judgeWrite } from '../../model/write-verdict.ts';
-import { topOf } from '../../model/zpath.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import type { BeforeImage } from '../../transfer/api.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
-import { dataPrint } from '../../transfer/prints.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import { toFailure } from '../failure.ts';
-import { mayHaveWritten } from '../history/keep.ts';
-import type { Journal, OpenOperation } from '../history/journal.ts';
-import { readAfterLostReply } from '../nodes/after-lost-reply.ts';
-import { readNode } from '../nodes/read-write.ts';
-import { readWhole } from '../nodes/whole-node.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ReplyInfo } from '../../../core/client/api.ts';
+import { Op } from '../../../core/client/op.ts';
+import type { ValueChange, ValuesOutcome } from '../contract.ts';
+import { asCommand } from '../../../core/model/as-command.ts';
+import { ConnectionLostError, ZooError, isAnswer } from '../../../core/model/errors.ts';
+import { judgeWrite } from '../../../core/model/write-verdict.ts';
+import { topOf } from '../../../core/model/zpath.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import type { BeforeImage } from '../../../core/transfer/api.ts';
+import type { TransferTools } from '../../../core/transfer/ports.ts';
+import { dataPrint } from '../../../core/transfer/prints.ts';
+import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
+import { toFailure } from '../../../app/service/failure.ts';
+import { mayHaveWritten } from '../../../app/service/history/keep.ts';
+import type { Journal, OpenOperation } from '../../../app/service/history/journal.ts';
+import { readAfterLostReply } from '../../../app/service/nodes/after-lost-reply.ts';
+import { readNode } from '../../../app/service/nodes/read-write.ts';
+import { readWhole } from '../../../app/service/nodes/whole-node.ts';
 
 export interface WriteParts {
   readonly connection: OpenConnection;

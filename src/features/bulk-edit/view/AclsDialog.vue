@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** Sets one ACL on the selected znodes, but not on their descendants. Starts from their common ACL, or else empty. */
 import { computed, ref, shallowRef, watch } from 'vue';
-import { aclKey, assessAclChange, resolveAuthEntries, risksLockout } from '../../../model/acl-change.ts';
-import { rightsOf } from '../../../model/acl-rights.ts';
-import { isMasked, type Acl } from '../../../model/acl.ts';
-import { NONE_CHOSEN, type ChosenRows } from '../../base/chosen-rows.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useSessionIdentities } from '../../stores/acl-identities.ts';
-import type { AssessedChange } from '../../stores/acl-preview.ts';
-import { isBlocked } from '../../stores/acl-rules.ts';
-import { useMany } from '../../stores/many.ts';
-import Checkbox from '../base/Checkbox.vue';
-import AclEntryButtons from '../node/AclEntryButtons.vue';
-import AclTable from '../node/AclTable.vue';
-import AclWarnings from '../node/AclWarnings.vue';
-import NoteBar from '../node/NoteBar.vue';
+import { aclKey, assessAclChange, resolveAuthEntries, risksLockout } from '../../../core/model/acl-change.ts';
+import { rightsOf } from '../../../core/model/acl-rights.ts';
+import { isMasked, type Acl } from '../../../core/model/acl.ts';
+import { NONE_CHOSEN, type ChosenRows } from '../../../app/view/base/chosen-rows.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useSessionIdentities } from '../../../app/view/stores/acl-identities.ts';
+import type { AssessedChange } from '../../../app/view/stores/acl-preview.ts';
+import { isBlocked } from '../../../app/view/stores/acl-rules.ts';
+import { useMany } from './store.ts';
+import Checkbox from '../../../app/view/components/base/Checkbox.vue';
+import AclEntryButtons from '../../../app/view/components/node/AclEntryButtons.vue';
+import AclTable from '../../../app/view/components/node/AclTable.vue';
+import AclWarnings from '../../../app/view/components/node/AclWarnings.vue';
+import NoteBar from '../../../app/view/components/node/NoteBar.vue';
 import ManyDialog from './ManyDialog.vue';
 import { aclPreview, type Changing, type Staying } from './preview-rows.ts';
 

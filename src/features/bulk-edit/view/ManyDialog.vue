@@ -4,19 +4,19 @@
  * that is not shown; what somebody else changed meanwhile is shown anew first; on production the connection's name is typed.
  */
 import { computed, ref, watch } from 'vue';
-import { isTyped, visible } from '../../../model/visible-text.ts';
-import { NONE_CHOSEN, toggled, type ChosenRows } from '../../base/chosen-rows.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { MANY_NODES_MAX, type ManyState, type ManyWritten } from '../../stores/many.ts';
-import { useToastsStore } from '../../stores/toasts.ts';
-import Button from '../base/Button.vue';
-import Checkbox from '../base/Checkbox.vue';
-import Dialog from '../base/Dialog.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import TextField from '../base/TextField.vue';
-import { useUndoAction } from '../history/use-undo-action.ts';
-import { useNodeAccess } from '../node/use-node-access.ts';
-import FindingRow from '../view/FindingRow.vue';
+import { isTyped, visible } from '../../../core/model/visible-text.ts';
+import { NONE_CHOSEN, toggled, type ChosenRows } from '../../../app/view/base/chosen-rows.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { MANY_NODES_MAX, type ManyState, type ManyWritten } from './store.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import Checkbox from '../../../app/view/components/base/Checkbox.vue';
+import Dialog from '../../../app/view/components/base/Dialog.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
+import { useUndoAction } from '../../../app/view/components/history/use-undo-action.ts';
+import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import { isChanging, type Changing, type Staying } from './preview-rows.ts';
 import PreviewList from './PreviewList.vue';
 

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Every difference of a change to many, each node with a box that leaves it out; those that stay say why. */
 import { computed, ref } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { useText } from '../../i18n/use-text.ts';
-import RowList from '../base/RowList.vue';
-import ChoiceBox from '../view/ChoiceBox.vue';
-import { toShow } from '../view/marked-text.ts';
-import MarkedText from '../view/MarkedText.vue';
+import { visible } from '../../../core/model/visible-text.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import RowList from '../../../app/view/components/base/RowList.vue';
+import ChoiceBox from '../../../app/view/components/patterns/ChoiceBox.vue';
+import { toShow } from '../../../app/view/components/patterns/marked-text.ts';
+import MarkedText from '../../../app/view/components/patterns/MarkedText.vue';
 import { isChanging, type Changing, type Staying } from './preview-rows.ts';
 
 const ROW_PX = 24;

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** One edit for the values of many nodes: replace a text, set a property, set a field of JSON. */
 import { computed, reactive, ref, watch } from 'vue';
-import { LAYERS } from '../../../values/layers.ts';
-import { replacing, replacingMatches, settingField, settingProperty } from '../../editor/value/value-edits.ts';
-import { useText } from '../../i18n/use-text.ts';
-import type { Sought } from '../../stores/dialogs.ts';
-import { useMany } from '../../stores/many.ts';
-import Checkbox from '../base/Checkbox.vue';
-import Switch from '../base/Switch.vue';
-import TextField from '../base/TextField.vue';
-import { useNodeAccess } from '../node/use-node-access.ts';
+import { LAYERS } from '../../../core/values/layers.ts';
+import { replacing, replacingMatches, settingField, settingProperty } from '../../../app/view/editor/value/value-edits.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import type { Sought } from '../../../app/view/stores/dialogs.ts';
+import { useMany } from './store.ts';
+import Checkbox from '../../../app/view/components/base/Checkbox.vue';
+import Switch from '../../../app/view/components/base/Switch.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
+import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
 import ManyDialog from './ManyDialog.vue';
-import NoteBar from '../node/NoteBar.vue';
+import NoteBar from '../../../app/view/components/node/NoteBar.vue';
 import { valueOpener, valuePreview } from './preview-rows.ts';
 
 const WAYS = ['replace', 'property', 'field'] as const;

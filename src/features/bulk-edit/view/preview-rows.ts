@@ -1,14 +1,14 @@
 /** What a change to many does to each node, as its preview shows it. */
 
-import type { OneOfMany } from '../../../contract/many.ts';
-import { equalAcls, formatAcl, type Acl } from '../../../model/acl.ts';
-import type { Stat } from '../../../model/stat.ts';
-import { UNPACKED_AMONG_MANY_BYTES_MAX, closeValue, openValue, type OpenedValue } from '../../../values/open-value.ts';
-import { orNull } from '../../../values/value-error.ts';
-import { isEncoding } from '../../editor/value/layered-value.ts';
-import { fromText, readText } from '../../editor/value/text-form.ts';
-import { spliced, type Splice, type ValueEdit } from '../../editor/value/value-edits.ts';
-import type { Marked } from '../view/marked-text.ts';
+import type { OneOfMany } from '../contract.ts';
+import { equalAcls, formatAcl, type Acl } from '../../../core/model/acl.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import { UNPACKED_AMONG_MANY_BYTES_MAX, closeValue, openValue, type OpenedValue } from '../../../core/values/open-value.ts';
+import { orNull } from '../../../core/values/value-error.ts';
+import { isEncoding } from '../../../app/view/editor/value/layered-value.ts';
+import { fromText, readText } from '../../../app/view/editor/value/text-form.ts';
+import { spliced, type Splice, type ValueEdit } from '../../../app/view/editor/value/value-edits.ts';
+import type { Marked } from '../../../app/view/components/patterns/marked-text.ts';
 
 /** Characters on each side of a place: enough to see the name of a secret. */
 const AROUND_MAX = 160;

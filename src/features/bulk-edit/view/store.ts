@@ -1,12 +1,12 @@
 /** The nodes of one change to many, for as long as its preview is open. Must hold: a write carries the version that is shown. */
 
 import { onScopeDispose, shallowReactive } from 'vue';
-import { MANY_NODES_MAX, type OneOfMany, type ValueChange, type ValuesOutcome } from '../../contract/many.ts';
-import type { Failure } from '../../contract/shapes.ts';
-import type { Acl } from '../../model/acl.ts';
-import type { Stat } from '../../model/stat.ts';
-import { topOf } from '../../model/zpath.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
+import { MANY_NODES_MAX, type OneOfMany, type ValueChange, type ValuesOutcome } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import type { Acl } from '../../../core/model/acl.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import { topOf } from '../../../core/model/zpath.ts';
+import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
 import { UnconfirmedWrites, type ResolvedWrites } from './unconfirmed-writes.ts';
 
 export { MANY_NODES_MAX };

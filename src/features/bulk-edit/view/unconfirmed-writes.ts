@@ -3,8 +3,8 @@
  * from a value that it has already produced.
  */
 
-import type { OneOfMany } from '../../contract/many.ts';
-import { judgeWrite, type WriteAttempt } from '../../model/write-verdict.ts';
+import type { OneOfMany } from '../contract.ts';
+import { judgeWrite, type WriteAttempt } from '../../../core/model/write-verdict.ts';
 
 export interface ResolvedWrites {
   /** Znodes that hold the attempted bytes. */

@@ -1,6 +1,6 @@
 /** One protocol under one fault. The worst moment is written down nowhere: every moment is tried. */
 
-import type { ProtocolFault, ProtocolName, ProtocolRun } from '../contract/comparisons.ts';
+import type { ProtocolFault, ProtocolName, ProtocolRun } from '../contract.ts';
 import { paxos } from './protocols/paxos.ts';
 import { threePhaseCommit } from './protocols/three-phase-commit.ts';
 import { twoPhaseCommit } from './protocols/two-phase-commit.ts';

@@ -4,14 +4,14 @@
  * nothing of the fault.
  */
 
-import { invariant } from '../base/invariant.ts';
+import { invariant } from '../../../core/base/invariant.ts';
 import type {
   ProtocolDecision,
   ProtocolFault,
   ProtocolHappening,
   ProtocolRun,
   ProtocolStep,
-} from '../contract/comparisons.ts';
+} from '../contract.ts';
 
 /** The highest id, since that is who ZooKeeper elects among equals. */
 export const LEADER = 3;

@@ -8,8 +8,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { UsageError } from '../../model/errors.ts';
-import type { LockStore, OpenLockStore } from '../../services/comparisons/lock-store.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import type { LockStore, OpenLockStore } from '../service/lock-store.ts';
 
 const ANSWER_WITHIN_MS = 5_000;
 const START_TRIES = 100;

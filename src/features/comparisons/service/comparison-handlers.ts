@@ -1,21 +1,21 @@
 /** The handlers of `comparisons.*`. Must hold: nothing of it reaches an ensemble that is not marked as local. */
 
-import type { Clock } from '../../base/clock.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { LockRace } from '../../contract/comparisons.ts';
-import type { Params } from '../../contract/contract.ts';
-import { ConnectionLostError, UsageError, ZooError } from '../../model/errors.ts';
-import { joinPath } from '../../model/zpath.ts';
-import { runProtocol } from '../../simulator/run-protocol.ts';
-import { withTimeout } from '../../tasks/cancel.ts';
-import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import { listDigestIds } from '../connections/own-digests.ts';
-import type { HandlersOf, Tell } from '../context.ts';
-import { readInheritedAcl } from '../nodes/ancestors.ts';
-import type { Ports } from '../ports.ts';
-import { endpointSourceOf, type SessionParts } from '../transfer/job-sessions.ts';
-import { newId } from '../util/ids.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { LockRace } from '../contract.ts';
+import type { Params } from '../../../app/contract/contract.ts';
+import { ConnectionLostError, UsageError, ZooError } from '../../../core/model/errors.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
+import { runProtocol } from '../core/run-protocol.ts';
+import { withTimeout } from '../../../core/tasks/cancel.ts';
+import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
+import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
+import { listDigestIds } from '../../../app/service/connections/own-digests.ts';
+import type { HandlersOf, Tell } from '../../../app/service/context.ts';
+import { readInheritedAcl } from '../../../app/service/nodes/ancestors.ts';
+import type { Ports } from '../../../app/service/ports.ts';
+import { endpointSourceOf, type SessionParts } from '../../../app/service/jobs/job-sessions.ts';
+import { newId } from '../../../app/service/util/ids.ts';
 import { runLockRace, type RaceParts } from './lock-race.ts';
 import { modelStore, type LockStore, type LockStoreKind } from './lock-store.ts';
 

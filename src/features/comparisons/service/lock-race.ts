@@ -3,17 +3,17 @@
  * told was measured; nothing is left behind, however it ends.
  */
 
-import type { Clock } from '../../base/clock.ts';
-import type { Random } from '../../base/random.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import { encodeUtf8 } from '../../base/text.ts';
-import type { ClientOptions, ZooKeeper } from '../../client/api.ts';
-import type { HolderFate, LockKind, LockRace, LockTrial } from '../../contract/comparisons.ts';
-import type { Acl } from '../../model/acl.ts';
-import { SessionExpiredError } from '../../model/errors.ts';
-import { takeLock } from '../../recipes/client/lock.ts';
-import type { Held } from '../../recipes/client/place.ts';
-import { pause, createCancel } from '../../tasks/cancel.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { Random } from '../../../core/base/random.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
+import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
+import type { HolderFate, LockKind, LockRace, LockTrial } from '../contract.ts';
+import type { Acl } from '../../../core/model/acl.ts';
+import { SessionExpiredError } from '../../../core/model/errors.ts';
+import { takeLock } from '../../../core/recipes/client/lock.ts';
+import type { Held } from '../../../core/recipes/client/place.ts';
+import { pause, createCancel } from '../../../core/tasks/cancel.ts';
 import type { LockStore, LockStoreKind } from './lock-store.ts';
 
 const POLL_EVERY_MS = 250;

@@ -1,7 +1,7 @@
 /** A place where a lock is one entry that only one can make: a row with a primary key, or Redis' `SET NX PX`. */
 
-import type { Clock } from '../../base/clock.ts';
-import type { LockKind } from '../../contract/comparisons.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { LockKind } from '../contract.ts';
 
 export interface LockStore {
   /** Name and version; null for a model. */

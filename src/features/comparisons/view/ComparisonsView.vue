@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** ZooKeeper beside its neighbours: protocols, or locks. */
 import { computed, ref } from 'vue';
-import { useText } from '../../i18n/use-text.ts';
-import Switch from '../base/Switch.vue';
-import ViewPage from '../view/ViewPage.vue';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import Switch from '../../../app/view/components/base/Switch.vue';
+import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import LockComparison from './LockComparison.vue';
 import ProtocolComparison from './ProtocolComparison.vue';
 

@@ -2,14 +2,14 @@
 /** Three locks on one time axis: how long A has each, and when B gets in. */
 import { Play, Square } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import type { HolderFate, LockKind, LockRace, LockTrial } from '../../../contract/comparisons.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useLockRace } from '../../stores/comparisons.ts';
-import Badge from '../base/Badge.vue';
-import Button from '../base/Button.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import Switch from '../base/Switch.vue';
+import type { HolderFate, LockKind, LockRace, LockTrial } from '../contract.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useLockRace } from './store.ts';
+import Badge from '../../../app/view/components/base/Badge.vue';
+import Button from '../../../app/view/components/base/Button.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import Switch from '../../../app/view/components/base/Switch.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** What three machines sent and did, from top to bottom. Six half columns: a machine's line lies between two of them. */
-import type { ProtocolStep } from '../../../contract/comparisons.ts';
-import { useText } from '../../i18n/use-text.ts';
+import type { ProtocolStep } from '../contract.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
 
 defineProps<{ steps: readonly ProtocolStep[] }>();
 const { t } = useText();

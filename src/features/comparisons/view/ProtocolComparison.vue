@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Four protocols under the same fault, a column each: how it ended, and below it how that came. */
 import { computed, ref } from 'vue';
-import type { ProtocolFault, ProtocolName, ProtocolRun } from '../../../contract/comparisons.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useProtocolRuns } from '../../stores/comparisons.ts';
-import Badge from '../base/Badge.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import Switch from '../base/Switch.vue';
+import type { ProtocolFault, ProtocolName, ProtocolRun } from '../contract.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useProtocolRuns } from './store.ts';
+import Badge from '../../../app/view/components/base/Badge.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import Switch from '../../../app/view/components/base/Switch.vue';
 import MessageChart from './MessageChart.vue';
 
 const { t } = useText();

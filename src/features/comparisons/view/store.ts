@@ -8,10 +8,10 @@ import {
   type ProtocolFault,
   type ProtocolName,
   type ProtocolRun,
-} from '../../contract/comparisons.ts';
-import type { Failure } from '../../contract/shapes.ts';
-import { randomId } from '../base/random-id.ts';
-import { backend, failureOf } from './backend.ts';
+} from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { randomId } from '../../../app/view/base/random-id.ts';
+import { backend, failureOf } from '../../../app/view/stores/backend.ts';
 
 export function useProtocolRuns(fault: () => ProtocolFault) {
   const state = shallowReactive<{ runs: Partial<Record<ProtocolName, ProtocolRun>>; failure: Failure | null }>({

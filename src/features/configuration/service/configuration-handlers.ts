@@ -1,10 +1,10 @@
 /** Reads the settings below a path of an open connection or file. */
 
-import { SERVER_TRAITS } from '../../model/capabilities.ts';
-import type { HandlersOf } from '../context.ts';
-import { nodesOfSource } from '../coordination/nodes.ts';
-import type { Ports } from '../ports.ts';
-import type { Sources } from '../sources/sources.ts';
+import { SERVER_TRAITS } from '../../../core/model/capabilities.ts';
+import type { HandlersOf } from '../../../app/service/context.ts';
+import { nodesOfSource } from '../../coordination/service/nodes.ts';
+import type { Ports } from '../../../app/service/ports.ts';
+import type { Sources } from '../../../app/service/sources/sources.ts';
 import { readSettings } from './read-settings.ts';
 
 export interface ConfigurationParts {

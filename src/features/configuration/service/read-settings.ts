@@ -3,14 +3,14 @@
  * Must hold: no more nodes are looked at than was said, few at a time; what is long is not read.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { Setting, SettingsReport } from '../../contract/configuration.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError } from '../../model/errors.ts';
-import { joinPath } from '../../model/zpath.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import type { Nodes } from '../coordination/nodes.ts';
-import { plainData } from '../util/plain-bytes.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { Setting, SettingsReport } from '../contract.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import type { Nodes } from '../../coordination/service/nodes.ts';
+import { plainData } from '../../../app/service/util/plain-bytes.ts';
 
 /** Longer values are told by their size. */
 export const VALUE_BYTES_MAX = 64 * 1024;

@@ -2,16 +2,16 @@
 /** What the settings are compared with: the same subtree of another connection or open export, or another one of this. */
 import { X } from '@lucide/vue';
 import { computed, onMounted, ref, watch } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { tidyPath } from '../../base/path-completion.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useConfigurationStore } from '../../stores/configuration.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import Checkbox from '../base/Checkbox.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import IconButton from '../base/IconButton.vue';
-import Select from '../base/Select.vue';
-import TextField from '../base/TextField.vue';
+import { visible } from '../../../core/model/visible-text.ts';
+import { tidyPath } from '../../../app/view/base/path-completion.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useConfigurationStore } from './store.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import Checkbox from '../../../app/view/components/base/Checkbox.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import IconButton from '../../../app/view/components/base/IconButton.vue';
+import Select from '../../../app/view/components/base/Select.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
 import ReadingAbout from './ReadingAbout.vue';
 import { samePathIn } from './same-path.ts';
 

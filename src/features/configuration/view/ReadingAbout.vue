@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** When settings were read, what it cost, and that there are more of them. */
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { NODES_MOST, type Reading } from '../../stores/configuration.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { NODES_MOST, type Reading } from './store.ts';
 
 defineProps<{ reading: Reading }>();
 /** With how many nodes at most; undefined: as many as before. */

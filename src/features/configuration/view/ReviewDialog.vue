@@ -4,19 +4,19 @@
  * somebody else changed meanwhile waits for a decision; on production the name has to be typed.
  */
 import { computed, ref, shallowRef } from 'vue';
-import { isTyped, visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useConfigurationStore } from '../../stores/configuration.ts';
-import { useToastsStore } from '../../stores/toasts.ts';
-import Button from '../base/Button.vue';
-import Dialog from '../base/Dialog.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import TextField from '../base/TextField.vue';
-import { useUndoAction } from '../history/use-undo-action.ts';
-import { useNodeAccess } from '../node/use-node-access.ts';
+import { isTyped, visible } from '../../../core/model/visible-text.ts';
+import { nodeName } from '../../../core/model/zpath.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useConfigurationStore } from './store.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import Dialog from '../../../app/view/components/base/Dialog.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
+import { useUndoAction } from '../../../app/view/components/history/use-undo-action.ts';
+import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
 import SettingChange from './SettingChange.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();

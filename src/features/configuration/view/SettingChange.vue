@@ -2,16 +2,16 @@
 /** One edit as the lines that differ; and, where somebody else changed the node meanwhile, what they made of it. */
 import { X } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { isWithin } from '../../../model/zpath.ts';
-import { detect } from '../../editor/value/value-kind.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import type { SettingData, SettingEdit } from '../../stores/setting-edits.ts';
-import Button from '../base/Button.vue';
-import IconButton from '../base/IconButton.vue';
-import { changedLines } from '../../../model/line-diff.ts';
-import { isSecret } from '../../../values/secrets.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
+import { detect } from '../../../app/view/editor/value/value-kind.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import type { SettingData, SettingEdit } from './setting-edits.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import IconButton from '../../../app/view/components/base/IconButton.vue';
+import { changedLines } from '../../../core/model/line-diff.ts';
+import { isSecret } from '../../../core/values/secrets.ts';
 
 /** Of each side. */
 const LINES_SHOWN = 12;

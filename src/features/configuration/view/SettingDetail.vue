@@ -1,26 +1,26 @@
 <script setup lang="ts">
 /** One setting beside the table: its value to be edited, the same one elsewhere, and who watches it. */
 import { computed, defineAsyncComponent } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
-import { jsonProblem } from '../../../values/json-text.ts';
-import { editableAsText, fromText, readText } from '../../editor/value/text-form.ts';
-import { detect } from '../../editor/value/value-kind.ts';
-import { languageOf, shownMode } from '../../editor/value/view-mode.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useConfigurationStore } from '../../stores/configuration.ts';
-import { isSameData } from '../../stores/setting-edits.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
-import { useNodeAccess } from '../node/use-node-access.ts';
-import DetailPart from '../view/DetailPart.vue';
-import SideDetail from '../view/SideDetail.vue';
+import { visible } from '../../../core/model/visible-text.ts';
+import { nodeName } from '../../../core/model/zpath.ts';
+import { jsonProblem } from '../../../core/values/json-text.ts';
+import { editableAsText, fromText, readText } from '../../../app/view/editor/value/text-form.ts';
+import { detect } from '../../../app/view/editor/value/value-kind.ts';
+import { languageOf, shownMode } from '../../../app/view/editor/value/view-mode.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useConfigurationStore } from './store.ts';
+import { isSameData } from './setting-edits.ts';
+import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
+import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
+import SideDetail from '../../../app/view/components/patterns/SideDetail.vue';
 import SettingWatchers from './SettingWatchers.vue';
 import { pathOf, type SettingRow } from './setting-rows.ts';
 
-const MonacoEditor = defineAsyncComponent(() => import('../../editor/MonacoEditor.vue'));
+const MonacoEditor = defineAsyncComponent(() => import('../../../app/view/editor/MonacoEditor.vue'));
 
 const { connectionId, root, row, hidden, besideName } = defineProps<{
   connectionId: string;

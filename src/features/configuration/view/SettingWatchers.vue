@@ -1,16 +1,16 @@
 <script setup lang="ts">
 /** Who watches a node's data, asked of the servers only when a person wants to know: it costs them something. */
 import { computed, ref, shallowRef } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useConfigurationStore } from '../../stores/configuration.ts';
-import { useSessionsStore } from '../../stores/sessions.ts';
-import Button from '../base/Button.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import DetailPart from '../view/DetailPart.vue';
+import { visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useConfigurationStore } from './store.ts';
+import { useSessionsStore } from '../../sessions/view/store.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t } = useText();

@@ -1,8 +1,8 @@
 /** What is known of the settings of each connection, and waits to be written. Replaced whole with each change. */
 
 import { shallowRef } from 'vue';
-import type { SettingsReport } from '../../contract/configuration.ts';
-import type { Failure } from '../../contract/shapes.ts';
+import type { SettingsReport } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
 import type { SettingEdits } from './setting-edits.ts';
 
 /** One subtree as it was read last. */

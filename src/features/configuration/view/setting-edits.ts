@@ -3,8 +3,8 @@
  * edit that changes nothing is none; one whose node somebody else has changed is not written before a person decided.
  */
 
-import type { Setting } from '../../contract/configuration.ts';
-import type { Stat } from '../../model/stat.ts';
+import type { Setting } from '../contract.ts';
+import type { Stat } from '../../../core/model/stat.ts';
 
 export type SettingData = Uint8Array<ArrayBuffer> | null;
 

@@ -1,7 +1,7 @@
 /** How settings are read: a bounded number of nodes, once somebody asks, of one side or of the other. */
 
-import type { SettingsReport } from '../../contract/configuration.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
+import type { SettingsReport } from '../contract.ts';
+import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
 import type { Configurations, Reading } from './configuration-state.ts';
 import { nowOf, reconciled, type SettingNow } from './setting-edits.ts';
 

@@ -1,11 +1,11 @@
 /** The rows of the table of settings: those of one subtree, or of two side by side. Pure. */
 
-import { joinPath } from '../../../model/zpath.ts';
-import { withoutSecrets } from '../../../values/secrets.ts';
-import { chainOf, valueText } from '../../../values/value-text.ts';
-import { compareNames, NATURAL } from '../../base/tree/name-order.ts';
-import type { Setting } from '../../stores/configuration.ts';
-import { isSameData, type SettingData, type SettingEdits } from '../../stores/setting-edits.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
+import { withoutSecrets } from '../../../core/values/secrets.ts';
+import { chainOf, valueText } from '../../../core/values/value-text.ts';
+import { compareNames, NATURAL } from '../../../app/view/base/tree/name-order.ts';
+import type { Setting } from './store.ts';
+import { isSameData, type SettingData, type SettingEdits } from './setting-edits.ts';
 
 export interface SettingRow {
   /** Relative to the subtree; empty for the node at its top. */

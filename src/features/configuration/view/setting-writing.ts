@@ -1,9 +1,9 @@
 /** How settings are edited, looked at again before they are written, and written together. */
 
-import type { Setting } from '../../contract/configuration.ts';
-import type { ValuesOutcome } from '../../contract/many.ts';
-import { settleEdits } from '../base/pending-edits.ts';
-import { backend, failureOf } from './backend.ts';
+import type { Setting } from '../contract.ts';
+import type { ValuesOutcome } from '../../bulk-edit/contract.ts';
+import { settleEdits } from '../../../app/view/base/pending-edits.ts';
+import { backend, failureOf } from '../../../app/view/stores/backend.ts';
 import type { Configurations } from './configuration-state.ts';
 import {
   nowOf,

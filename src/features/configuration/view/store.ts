@@ -4,18 +4,18 @@
  */
 
 import { defineStore } from 'pinia';
-import type { NodePeople } from '../../contract/sessions.ts';
-import { isWithin } from '../../model/zpath.ts';
-import { backend } from './backend.ts';
-import { onTabClosed } from './closed-tabs.ts';
+import type { NodePeople } from '../../sessions/contract.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
+import { backend } from '../../../app/view/stores/backend.ts';
+import { onTabClosed } from '../../../app/view/stores/closed-tabs.ts';
 import { createConfigurations } from './configuration-state.ts';
-import { useConnectionsStore } from './connections.ts';
-import { useOverviewStore } from './overview.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useOverviewStore } from '../../overview/view/store.ts';
 import { createSettingReading, unread } from './setting-reading.ts';
 import { createSettingWriting } from './setting-writing.ts';
-import { useWorkbenchStore } from './workbench.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
-export type { Setting, SettingsReport } from '../../contract/configuration.ts';
+export type { Setting, SettingsReport } from '../contract.ts';
 export type { Reading } from './configuration-state.ts';
 export { NODES_MOST } from './setting-reading.ts';
 

@@ -1,10 +1,10 @@
 /** `zooscope sh`: what was asked for, and how it is written. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { namesConnection } from '../access/access-options.ts';
-import type { Environment } from '../access/passwords.ts';
-import { lookTextOf, sharedOptions, type LookText } from '../look/command.ts';
-import { SAVED } from '../transfer/typed-command.ts';
+import { namesConnection } from '../../../app/cli/access/access-options.ts';
+import type { Environment } from '../../../app/cli/access/passwords.ts';
+import { lookTextOf, sharedOptions, type LookText } from '../../sessions/cli/command.ts';
+import { SAVED } from '../../transfer/cli/typed-command.ts';
 
 export interface ShCommand {
   readonly kind: 'sh';

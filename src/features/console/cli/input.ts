@@ -1,12 +1,12 @@
 /** Where commands come from: a person at a prompt, or a script. */
 
 import { createInterface } from 'node:readline';
-import { CONSOLE_INPUT_MAX } from '../../../contract/console.ts';
-import { splitCommands } from '../../../model/command-words.ts';
-import { UsageError } from '../../../model/errors.ts';
-import { splitByMode, type QuotingMode } from '../../../services/console/quoting.ts';
-import type { Shell } from '../../../services/console/shell.ts';
-import { TYPED_LINES_MAX } from '../../../services/console/typed-history.ts';
+import { CONSOLE_INPUT_MAX } from '../contract.ts';
+import { splitCommands } from '../../../core/model/command-words.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { splitByMode, type QuotingMode } from '../service/quoting.ts';
+import type { Shell } from '../service/shell.ts';
+import { TYPED_LINES_MAX } from '../service/typed-history.ts';
 import type { TerminalOutput } from './terminal-output.ts';
 
 export interface Entered {

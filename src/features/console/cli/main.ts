@@ -1,14 +1,14 @@
 /** The entry of `zooscope sh` alone, built as one file: a script pays for the start with every call. */
 
 import { homedir } from 'node:os';
-import { invariant } from '../../../base/invariant.ts';
+import { invariant } from '../../../core/base/invariant.ts';
 import { dataDirectory } from '../../../platform/files/data-directory.ts';
-import { appFiles } from '../../app-files.ts';
-import { logLevelOf, streamLogger } from '../../stream-logger.ts';
-import { takePasswords } from '../access/passwords.ts';
-import { readCommandLine } from '../command-line.ts';
-import { runProcess } from '../run-process.ts';
-import { printer, processTerminal } from '../terminal.ts';
+import { appFiles } from '../../../app/node/app-files.ts';
+import { logLevelOf, streamLogger } from '../../../app/node/stream-logger.ts';
+import { takePasswords } from '../../../app/cli/access/passwords.ts';
+import { readCommandLine } from '../../../hosts/cli/command-line.ts';
+import { runProcess } from '../../../app/cli/run-process.ts';
+import { printer, processTerminal } from '../../../app/cli/terminal.ts';
 import { runSh } from './run-sh.ts';
 
 runProcess(async (argv) => {

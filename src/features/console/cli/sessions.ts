@@ -1,18 +1,18 @@
 /** The sessions of `zooscope sh`. Must hold: the credentials and the way that it was started with go to no other ensemble. */
 
 import { createHash } from 'node:crypto';
-import type { CancelSignal } from '../../../base/signal.ts';
-import { readConnectString } from '../../../model/connect-string.ts';
-import { isLoopback } from '../../../model/server-names.ts';
-import { areServersOf, ownSource } from '../../../services/console/own-source.ts';
-import type { ConsoleHost } from '../../../services/console/ports.ts';
-import { createCancel } from '../../../tasks/cancel.ts';
-import { checkProduction } from '../access/production-warning.ts';
-import type { LookText } from '../look/command.ts';
-import { endpointOf } from '../look/endpoint-of.ts';
-import { connectEnsemble, type OneEnsemble, type OpenParts } from '../look/one-ensemble.ts';
-import { SAVED } from '../transfer/typed-command.ts';
-import { identitiesOf } from '../transfer/ensemble.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { readConnectString } from '../../../core/model/connect-string.ts';
+import { isLoopback } from '../../../core/model/server-names.ts';
+import { areServersOf, ownSource } from '../service/own-source.ts';
+import type { ConsoleHost } from '../service/ports.ts';
+import { createCancel } from '../../../core/tasks/cancel.ts';
+import { checkProduction } from '../../../app/cli/access/production-warning.ts';
+import type { LookText } from '../../sessions/cli/command.ts';
+import { endpointOf } from '../../../app/cli/endpoint-of.ts';
+import { connectEnsemble, type OneEnsemble, type OpenParts } from '../../../app/cli/one-ensemble.ts';
+import { SAVED } from '../../transfer/cli/typed-command.ts';
+import { identitiesOf } from '../../../app/cli/ensemble.ts';
 import type { ShCommand } from './command.ts';
 
 /** The same for the same servers in any order. */

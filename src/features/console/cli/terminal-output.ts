@@ -1,11 +1,11 @@
 /** The console on the streams of a process. Must hold: standard output has nothing but results, and a value alone there is its bytes to the last. */
 
 import { styleText } from 'node:util';
-import type { CancelSignal } from '../../../base/signal.ts';
-import type { ConsoleLine } from '../../../contract/console.ts';
-import { harmless } from '../../../model/visible-text.ts';
-import type { ConsoleOutput } from '../../../services/console/ports.ts';
-import type { Terminal } from '../terminal.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ConsoleLine } from '../contract.ts';
+import { harmless } from '../../../core/model/visible-text.ts';
+import type { ConsoleOutput } from '../service/ports.ts';
+import type { Terminal } from '../../../app/cli/terminal.ts';
 
 const CLEAR_LINE = '\r\u001b[K';
 const STYLES = {

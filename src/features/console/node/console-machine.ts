@@ -3,13 +3,13 @@
 import { appendFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
-import { concatBytes } from '../../base/bytes.ts';
-import { UsageError } from '../../model/errors.ts';
-import type { ConsoleMachine } from '../../services/ports.ts';
-import { makeDirectory } from '../files/make-directory.ts';
-import { localClockWithZone, zoneMinutes } from '../runtime/local-time.ts';
-import { fileFailure } from '../files/file-failure.ts';
-import { openRegular, writtenPlace } from '../transfer/regular-file.ts';
+import { concatBytes } from '../../../core/base/bytes.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import type { ConsoleMachine } from '../../../app/service/ports.ts';
+import { makeDirectory } from '../../../platform/files/make-directory.ts';
+import { localClockWithZone, zoneMinutes } from '../../../platform/runtime/local-time.ts';
+import { fileFailure } from '../../../platform/files/file-failure.ts';
+import { openRegular, writtenPlace } from '../../../platform/transfer/regular-file.ts';
 import { isStream, saveFile } from './save-file.ts';
 import { sharedLogFolder } from './shared-log.ts';
 

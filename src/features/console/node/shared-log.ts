@@ -2,14 +2,14 @@
 
 import { link, open, rm, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
-import type { LogFolder } from '../../services/ports.ts';
-import type { AppendLog } from '../../transfer/ports.ts';
-import { makeDirectory } from '../files/make-directory.ts';
-import { fileAppendLog } from '../transfer/append-log.ts';
-import { readAt } from '../files/file-bytes.ts';
-import { fileFailure } from '../files/file-failure.ts';
-import { nodeLogFolder } from '../transfer/log-folder.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import type { LogFolder } from '../../../app/service/ports.ts';
+import type { AppendLog } from '../../../core/transfer/ports.ts';
+import { makeDirectory } from '../../../platform/files/make-directory.ts';
+import { fileAppendLog } from '../../../platform/transfer/append-log.ts';
+import { readAt } from '../../../platform/files/file-bytes.ts';
+import { fileFailure } from '../../../platform/files/file-failure.ts';
+import { nodeLogFolder } from '../../../platform/transfer/log-folder.ts';
 
 const OWNER_ONLY = 0o600;
 const OWNER_ONLY_FOLDER = 0o700;

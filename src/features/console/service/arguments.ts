@@ -1,7 +1,7 @@
 /** The words of a command, read by its line of usage: that line is the only place where its flags and words are named. */
 
-import type { CommandWord } from '../../model/command-words.ts';
-import { dropPrefix } from '../../model/windows-words.ts';
+import type { CommandWord } from '../../../core/model/command-words.ts';
+import { dropPrefix } from '../../../core/model/windows-words.ts';
 import { misuse } from './console-error.ts';
 
 export interface Usage {

@@ -1,11 +1,11 @@
 /** What may follow what is typed: commands, flags, and names from the live tree. Must hold: a very wide node is not listed for it. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ConsoleOffers } from '../../contract/console.ts';
-import type { CommandWord } from '../../model/command-words.ts';
-import { ZooError } from '../../model/errors.ts';
-import { readVisible, visible } from '../../model/visible-text.ts';
-import { withTimeout } from '../../tasks/cancel.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ConsoleOffers } from '../contract.ts';
+import type { CommandWord } from '../../../core/model/command-words.ts';
+import { ZooError } from '../../../core/model/errors.ts';
+import { readVisible, visible } from '../../../core/model/visible-text.ts';
+import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { Arguments, syntaxOf } from './arguments.ts';
 import { COMMAND_NAMES, commandNamed } from './commands/table.ts';
 import { spellCompletion } from './completion-spelling.ts';

@@ -1,10 +1,10 @@
 /** How a command fails, and how each failure is said. */
 
-import { UnsupportedError } from '../../model/capabilities.ts';
-import { KeeperError, ZooError } from '../../model/errors.ts';
-import { maskCredentials } from '../../model/mask-credentials.ts';
-import { CONFIG_PATH } from '../../model/zpath.ts';
-import { ValueError } from '../../values/value-error.ts';
+import { UnsupportedError } from '../../../core/model/capabilities.ts';
+import { KeeperError, ZooError } from '../../../core/model/errors.ts';
+import { maskCredentials } from '../../../core/model/mask-credentials.ts';
+import { CONFIG_PATH } from '../../../core/model/zpath.ts';
+import { ValueError } from '../../../core/values/value-error.ts';
 import { isTextKey, textIn, type ConsoleLanguage, type TextKey, type TextValues } from './texts/texts.ts';
 
 /** `failed`: refused, or not all of it was done; `usage`: nothing was sent. */

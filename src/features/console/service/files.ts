@@ -1,6 +1,6 @@
 /** Saves values to files. */
 
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import { refusal } from './console-error.ts';
 import type { Invocation } from './invocation.ts';
 

@@ -1,13 +1,13 @@
 /** Results as zkCli prints them, and as JSON. */
 
-import { toBase64 } from '../../base/base64.ts';
-import { toHex } from '../../base/bytes.ts';
-import { utf8Text } from '../../base/text.ts';
-import type { ConsolePart } from '../../contract/console.ts';
-import type { Stat } from '../../model/stat.ts';
-import { visible } from '../../model/visible-text.ts';
-import { formatId } from '../../model/zxid.ts';
-import type { ConsoleMachine } from '../ports.ts';
+import { toBase64 } from '../../../core/base/base64.ts';
+import { toHex } from '../../../core/base/bytes.ts';
+import { utf8Text } from '../../../core/base/text.ts';
+import type { ConsolePart } from '../contract.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import type { ConsoleMachine } from '../../../app/service/ports.ts';
 import type { Fields } from './ports.ts';
 
 /** A node, as its path or under another text. */

@@ -1,14 +1,14 @@
 /** One command while it runs: its words, its session, and how it prints. */
 
-import { invariant } from '../../base/invariant.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ReadOptions, ZooKeeper } from '../../client/api.ts';
-import type { ConsoleLine, ConsolePart } from '../../contract/console.ts';
-import type { CommandWord } from '../../model/command-words.ts';
-import { jsonText } from '../../model/report-json.ts';
-import type { Stat } from '../../model/stat.ts';
-import { visible } from '../../model/visible-text.ts';
-import { toFileName } from '../../model/windows-words.ts';
+import { invariant } from '../../../core/base/invariant.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ReadOptions, ZooKeeper } from '../../../core/client/api.ts';
+import type { ConsoleLine, ConsolePart } from '../contract.ts';
+import type { CommandWord } from '../../../core/model/command-words.ts';
+import { jsonText } from '../../../core/model/report-json.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { toFileName } from '../../../core/model/windows-words.ts';
 import type { Arguments, Usage } from './arguments.ts';
 import { statText } from './formats.ts';
 import { resolvePath, resolveTarget } from './paths.ts';

@@ -1,6 +1,6 @@
 /** JSON changed at one place. Must hold: the rest stays to the letter, a 64-bit number and the layout too. */
 
-import { fieldsAt, type JsonNode, type JsonPath } from '../../filter/json-path.ts';
+import { fieldsAt, type JsonNode, type JsonPath } from '../../../core/filter/json-path.ts';
 
 /** The field at a definite path. Of duplicate keys it takes the last, as JSON parsers do. */
 export function fieldAt(root: JsonNode, path: JsonPath): JsonNode | undefined {

@@ -1,11 +1,11 @@
 /** Jobs of the console run on its session, which has the credentials that were typed, and end with it. */
 
-import type { ZooKeeper } from '../../client/api.ts';
-import { parseConnectString } from '../../client/connect-string.ts';
-import type { ServerAddress } from '../../client/transport.ts';
-import { UsageError } from '../../model/errors.ts';
-import { isLoopback, isSameServer } from '../../model/server-names.ts';
-import type { EndpointSource } from '../../transfer/endpoint.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { parseConnectString } from '../../../core/client/connect-string.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { isLoopback, isSameServer } from '../../../core/model/server-names.ts';
+import type { EndpointSource } from '../../../core/transfer/endpoint.ts';
 
 export const ownSource = (client: ZooKeeper, source: EndpointSource): EndpointSource => ({
   ...source,

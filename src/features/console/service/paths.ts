@@ -1,7 +1,7 @@
 /** Paths as they are typed. */
 
-import { readVisible } from '../../model/visible-text.ts';
-import { pathProblem } from '../../model/zpath.ts';
+import { readVisible } from '../../../core/model/visible-text.ts';
+import { pathProblem } from '../../../core/model/zpath.ts';
 import { misuse } from './console-error.ts';
 
 /** The absolute path for a typed one, as a file system's shell would find it. @throws ConsoleError */

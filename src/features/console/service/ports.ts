@@ -1,14 +1,14 @@
 /** What the console needs of whoever runs it: the window's panel, or `zooscope sh`. */
 
-import type { Clock } from '../../base/clock.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import type { ConsoleLine } from '../../contract/console.ts';
-import type { EndpointSource } from '../../transfer/endpoint.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
-import type { Journal } from '../history/journal.ts';
-import type { ConsoleMachine, ExportFiles, Hash } from '../ports.ts';
-import type { Asking } from '../sessions/asking.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import type { ConsoleLine } from '../contract.ts';
+import type { EndpointSource } from '../../../core/transfer/endpoint.ts';
+import type { TransferTools } from '../../../core/transfer/ports.ts';
+import type { Journal } from '../../../app/service/history/journal.ts';
+import type { ConsoleMachine, ExportFiles, Hash } from '../../../app/service/ports.ts';
+import type { Asking } from '../../sessions/service/asking.ts';
 
 /** A session that is the console's own, as zkCli's is: `close`, `addauth` and `removewatches` touch nobody else. */
 export interface ConsoleSession {

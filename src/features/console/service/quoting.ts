@@ -1,7 +1,7 @@
 /** The rules by which the console splits lines into arguments. */
 
-import { splitCommands, type CommandWords } from '../../model/command-words.ts';
-import { splitZkCliCommands } from '../../model/zkcli-words.ts';
+import { splitCommands, type CommandWords } from '../../../core/model/command-words.ts';
+import { splitZkCliCommands } from '../core/zkcli-words.ts';
 
 /** `default` and `shell` follow the same rules, but only `default` warns where zkCli would write something else. */
 export const QUOTING_MODES = ['default', 'shell', 'zkcli'] as const;

@@ -1,14 +1,14 @@
 /** What a console remembers from one command to the next. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { Watcher } from '../../client/api.ts';
-import type { Id } from '../../model/acl.ts';
-import { jsonText } from '../../model/report-json.ts';
-import type { Stat } from '../../model/stat.ts';
-import { eventName } from '../../model/watch.ts';
-import { withTimeout } from '../../tasks/cancel.ts';
-import type { PlannedNode } from '../nodes/delete-preview.ts';
-import { RecentMap } from '../util/recent-map.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { Watcher } from '../../../core/client/api.ts';
+import type { Id } from '../../../core/model/acl.ts';
+import { jsonText } from '../../../core/model/report-json.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import { eventName } from '../../../core/model/watch.ts';
+import { withTimeout } from '../../../core/tasks/cancel.ts';
+import type { PlannedNode } from '../../../app/service/nodes/delete-preview.ts';
+import { RecentMap } from '../../../app/service/util/recent-map.ts';
 import { ConsoleError } from './console-error.ts';
 import { pathPart } from './formats.ts';
 import type { ConsoleHost, ConsoleOutput, ConsoleSession } from './ports.ts';

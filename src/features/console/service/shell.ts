@@ -3,12 +3,12 @@
  * ended. Must hold: what follows a command that failed is not run, since it may count on it (`cd /a; deleteall b`).
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ConsoleOffers } from '../../contract/console.ts';
-import type { CommandWord } from '../../model/command-words.ts';
-import { jsonText } from '../../model/report-json.ts';
-import { toZkCliWord } from '../../model/zkcli-words.ts';
-import { throwIfCancelled } from '../../tasks/cancel.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ConsoleOffers } from '../contract.ts';
+import type { CommandWord } from '../../../core/model/command-words.ts';
+import { jsonText } from '../../../core/model/report-json.ts';
+import { toZkCliWord } from '../core/zkcli-words.ts';
+import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import { Arguments, syntaxOf } from './arguments.ts';
 import { commandNamed, usageLine } from './commands/table.ts';
 import { Completer } from './completer.ts';

@@ -1,13 +1,13 @@
 /** Values as the console shows and edits them: seen through their layers. */
 
-import { NO_BYTES } from '../../base/bytes.ts';
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
-import { plainText } from '../../values/charsets/unicode.ts';
-import { openEditableText, type EditableText } from '../../values/editable-text.ts';
-import { formatJson } from '../../values/json-text.ts';
-import { LAYERS } from '../../values/layers.ts';
-import { inexactLayers, openValue, type Layer } from '../../values/open-value.ts';
-import { chainOf, valueText } from '../../values/value-text.ts';
+import { NO_BYTES } from '../../../core/base/bytes.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import { plainText } from '../../../core/values/charsets/unicode.ts';
+import { openEditableText, type EditableText } from '../../../core/values/editable-text.ts';
+import { formatJson } from '../../../core/values/json-text.ts';
+import { LAYERS } from '../../../core/values/layers.ts';
+import { inexactLayers, openValue, type Layer } from '../../../core/values/open-value.ts';
+import { chainOf, valueText } from '../../../core/values/value-text.ts';
 import { refusal } from './console-error.ts';
 import { hexText } from './formats.ts';
 

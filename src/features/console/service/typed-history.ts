@@ -1,10 +1,10 @@
 /** What was typed. Must hold: a line with credentials or a likely secret never reaches the disk, nor one that begins with a blank. */
 
-import { maskLogins } from '../../model/connect-string.ts';
-import { ZooError } from '../../model/errors.ts';
-import type { AppendLog } from '../../transfer/ports.ts';
-import { isSecret } from '../../values/secrets.ts';
-import type { LogFolder } from '../ports.ts';
+import { maskLogins } from '../../../core/model/connect-string.ts';
+import { ZooError } from '../../../core/model/errors.ts';
+import type { AppendLog } from '../../../core/transfer/ports.ts';
+import { isSecret } from '../../../core/values/secrets.ts';
+import type { LogFolder } from '../../../app/service/ports.ts';
 
 export const TYPED_LINES_MAX = 1_000;
 const STORED_CHARACTERS_MAX = 4_096;

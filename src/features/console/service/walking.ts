@@ -1,16 +1,16 @@
 /** Going through many nodes, a bounded number at a time and no faster than the results are read. */
 
-import { onCancel } from '../../base/signal.ts';
-import { noCounts, type WalkCounts } from '../../contract/search.ts';
-import { CancelledError, isAnswer } from '../../model/errors.ts';
-import { visible } from '../../model/visible-text.ts';
-import { joinPath } from '../../model/zpath.ts';
-import { Control } from '../../transfer/control.ts';
-import { Endpoint } from '../../transfer/endpoint.ts';
-import { namesOf, relativePath } from '../../transfer/order.ts';
-import type { NodeRecord } from '../../transfer/record.ts';
-import { isLeft } from '../../transfer/source.ts';
-import { liveGround, noteUnreadable, visitAll, type Walking } from '../search/ground.ts';
+import { onCancel } from '../../../core/base/signal.ts';
+import { noCounts, type WalkCounts } from '../../search/contract.ts';
+import { CancelledError, isAnswer } from '../../../core/model/errors.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
+import { Control } from '../../../core/transfer/control.ts';
+import { Endpoint } from '../../../core/transfer/endpoint.ts';
+import { namesOf, relativePath } from '../../../core/transfer/order.ts';
+import type { NodeRecord } from '../../../core/transfer/record.ts';
+import { isLeft } from '../../../core/transfer/source.ts';
+import { liveGround, noteUnreadable, visitAll, type Walking } from '../../search/service/ground.ts';
 import { refusal } from './console-error.ts';
 import type { Invocation } from './invocation.ts';
 

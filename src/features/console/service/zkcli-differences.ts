@@ -1,9 +1,9 @@
 /** Finds the lines for which zkCli would write something other than the console does with its default quoting. */
 
-import { encodeUtf8 } from '../../base/text.ts';
-import { splitCommands, type CommandWord } from '../../model/command-words.ts';
-import { readVisible } from '../../model/visible-text.ts';
-import { splitZkCliCommands } from '../../model/zkcli-words.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
+import { splitCommands, type CommandWord } from '../../../core/model/command-words.ts';
+import { readVisible } from '../../../core/model/visible-text.ts';
+import { splitZkCliCommands } from '../core/zkcli-words.ts';
 import { COMMAND_NAMES } from './commands/table.ts';
 import type { TextKey, TextValues } from './texts/texts.ts';
 import { findIgnoredArguments, readWriteArguments, type WriteArguments } from './zkcli-syntax.ts';

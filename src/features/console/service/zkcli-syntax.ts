@@ -1,6 +1,6 @@
 /** How zkCli assigns the arguments of the commands that write (org.apache.zookeeper.cli, 3.8.0). */
 
-import type { CommandWord } from '../../model/command-words.ts';
+import type { CommandWord } from '../../../core/model/command-words.ts';
 
 interface WriteSyntax {
   /** The letters of the flags that take no value. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** What the console has printed. A name opens its node; thousands of them are no stops of the Tab key. */
-import { useText } from '../../i18n/use-text.ts';
-import type { ShownLine } from '../../stores/console.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import type { ShownLine } from './store.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
 const { connectionId, lines } = defineProps<{ connectionId: string; lines: readonly ShownLine[] }>();
 const { t } = useText();

@@ -2,11 +2,11 @@
 /** The console: what was typed and printed, and the prompt as its last line. */
 import { Square } from '@lucide/vue';
 import { onMounted, useTemplateRef, watch } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useConsoleStore } from '../../stores/console.ts';
-import Button from '../base/Button.vue';
-import ErrorNote from '../base/ErrorNote.vue';
+import { visible } from '../../../core/model/visible-text.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useConsoleStore } from './store.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import ConsoleLines from './ConsoleLines.vue';
 import { useConsoleInput } from './use-console-input.ts';
 

@@ -2,14 +2,14 @@
 
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
-import { CONSOLE_LINES_MAX, lineWeight, type ConsoleLine, type ConsoleOffers } from '../../contract/console.ts';
-import type { EventPayload } from '../../contract/contract.ts';
-import type { Failure } from '../../contract/shapes.ts';
-import { maskLogins } from '../../model/connect-string.ts';
-import { harmless, visible } from '../../model/visible-text.ts';
-import { randomId } from '../base/random-id.ts';
-import { useText } from '../i18n/use-text.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
+import { CONSOLE_LINES_MAX, lineWeight, type ConsoleLine, type ConsoleOffers } from '../contract.ts';
+import type { EventPayload } from '../../../app/contract/contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { maskLogins } from '../../../core/model/connect-string.ts';
+import { harmless, visible } from '../../../core/model/visible-text.ts';
+import { randomId } from '../../../app/view/base/random-id.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
 
 export interface ShownLine extends ConsoleLine {
   readonly key: number;

@@ -1,8 +1,8 @@
 /** The keys of the console's input: completion, earlier lines, and ending a command. */
 
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
-import type { ConsoleOffers } from '../../../contract/console.ts';
-import { useConsoleStore } from '../../stores/console.ts';
+import type { ConsoleOffers } from '../contract.ts';
+import { useConsoleStore } from './store.ts';
 
 /** The tree is asked when typing pauses this long. */
 const OFFER_AFTER_MS = 120;

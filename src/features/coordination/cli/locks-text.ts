@@ -1,13 +1,13 @@
 /** What `locks` prints: a table of locks, one queue in its order, and what is odd. Pure. */
 
-import type { Coordination, CoordinationReport, Participant } from '../../../contract/coordination.ts';
-import type { Finding } from '../../../contract/finding.ts';
-import { formatConfidenceLabel } from '../../../model/confidence.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { countText } from '../transfer/text-format.ts';
-import { ageText, describeGap, table } from './text.ts';
+import type { Coordination, CoordinationReport, Participant } from '../contract.ts';
+import type { Finding } from '../../../app/contract/finding.ts';
+import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { nodeName } from '../../../core/model/zpath.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { countText } from '../../../app/cli/text-format.ts';
+import { ageText, describeGap, table } from '../../sessions/cli/text.ts';
 
 const KINDS: Readonly<Record<Coordination['kind'], string>> = {
   lock: 'lock',

@@ -1,22 +1,22 @@
 /** `zooscope locks`: who holds what, and who waits, in one ensemble. */
 
-import { isThere } from '../../../client/presence.ts';
-import type { CoordinationReport } from '../../../contract/coordination.ts';
-import { ErrorCode } from '../../../model/error-code.ts';
-import { KeeperError } from '../../../model/errors.ts';
-import { lensFolder } from '../../../platform/files/lens-folder.ts';
+import { isThere } from '../../../core/client/presence.ts';
+import type { CoordinationReport } from '../contract.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import { lensFolder } from '../../lenses/node/lens-folder.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { findKnown, readOne, searchAll, type About } from '../../../services/coordination/finder.ts';
-import { nodesOfEndpoint } from '../../../services/coordination/nodes.ts';
-import { loadLenses } from '../../../services/lenses/shelf.ts';
-import { listEphemeralPaths } from '../../../services/sessions/client-book.ts';
-import { findSessions } from '../../../services/sessions/find-sessions.ts';
-import type { Endpoint } from '../../../transfer/endpoint.ts';
-import { countText } from '../transfer/text-format.ts';
-import { endpointOf } from './endpoint-of.ts';
-import { jsonLine } from './json.ts';
+import { findKnown, readOne, searchAll, type About } from '../service/finder.ts';
+import { nodesOfEndpoint } from '../service/nodes.ts';
+import { loadLenses } from '../../lenses/service/shelf.ts';
+import { listEphemeralPaths } from '../../sessions/service/client-book.ts';
+import { findSessions } from '../../sessions/service/find-sessions.ts';
+import type { Endpoint } from '../../../core/transfer/endpoint.ts';
+import { countText } from '../../../app/cli/text-format.ts';
+import { endpointOf } from '../../../app/cli/endpoint-of.ts';
+import { jsonLine } from '../../../app/cli/json.ts';
 import { lockFields, locksNotes, locksTable, queueTable } from './locks-text.ts';
-import type { OneEnsemble } from './one-ensemble.ts';
+import type { OneEnsemble } from '../../../app/cli/one-ensemble.ts';
 
 /** There is more than was looked at, or something may not be read. */
 const EXIT_NOT_ALL = 1;

@@ -1,8 +1,8 @@
 /** Decides from a znode's path and stat which znodes are worth inspecting as recipes. It reads nothing. */
 
-import { nodeName, parentPath } from '../../model/zpath.ts';
-import { LEADER_NODES, readName } from '../../recipes/names.ts';
-import { isBelowNaming } from '../../recipes/naming.ts';
+import { nodeName, parentPath } from '../../../core/model/zpath.ts';
+import { LEADER_NODES, readName } from '../../../core/recipes/names.ts';
+import { isBelowNaming } from '../../../core/recipes/naming.ts';
 import { isServiceFolder } from './places.ts';
 
 /** Curator's semaphore, kazoo's queue and Dubbo keep their participants in children with these names. */

@@ -1,20 +1,20 @@
 /** Answers who holds what: at well-known paths, at one path as it is now, and below a path in a search of its own. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { CoordinationReport } from '../../contract/coordination.ts';
-import type { Params } from '../../contract/contract.ts';
-import { createThrottle } from '../../tasks/throttle.ts';
-import { Endpoint } from '../../transfer/endpoint.ts';
-import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import type { HandlersOf, Tell } from '../context.ts';
-import { loadLenses } from '../lenses/shelf.ts';
-import type { AskServer, Ports } from '../ports.ts';
-import { askingOf } from '../sessions/asking.ts';
-import { listEphemeralPaths } from '../sessions/client-book.ts';
-import { findSessions } from '../sessions/find-sessions.ts';
-import type { Sources } from '../sources/sources.ts';
-import { endpointSourceOf, type SessionParts } from '../transfer/job-sessions.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { CoordinationReport } from '../contract.ts';
+import type { Params } from '../../../app/contract/contract.ts';
+import { createThrottle } from '../../../core/tasks/throttle.ts';
+import { Endpoint } from '../../../core/transfer/endpoint.ts';
+import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
+import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
+import type { HandlersOf, Tell } from '../../../app/service/context.ts';
+import { loadLenses } from '../../lenses/service/shelf.ts';
+import type { AskServer, Ports } from '../../../app/service/ports.ts';
+import { askingOf } from '../../sessions/service/asking.ts';
+import { listEphemeralPaths } from '../../sessions/service/client-book.ts';
+import { findSessions } from '../../sessions/service/find-sessions.ts';
+import type { Sources } from '../../../app/service/sources/sources.ts';
+import { endpointSourceOf, type SessionParts } from '../../../app/service/jobs/job-sessions.ts';
 import { findAll, findKnown, readOne, searchAll, type About } from './finder.ts';
 import { nodesOfSource, type Nodes } from './nodes.ts';
 

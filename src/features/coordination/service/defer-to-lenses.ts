@@ -1,8 +1,8 @@
 /** Lets a product's lens overrule what generic pattern matching made of that product's znodes. */
 
-import type { Coordination } from '../../contract/coordination.ts';
-import type { Product } from '../../contract/lenses.ts';
-import type { ProductOwnership } from '../../lenses/ownership.ts';
+import type { Coordination } from '../contract.ts';
+import type { Product } from '../../lenses/contract.ts';
+import type { ProductOwnership } from '../../lenses/core/ownership.ts';
 import type { Found } from './look.ts';
 
 /** Marks the recipes that a product owns, and corrects or removes those that were only guessed. */

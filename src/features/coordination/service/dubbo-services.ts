@@ -1,12 +1,12 @@
 /** Completes Dubbo interfaces with what the Dubbo lens reads about them, so that Services and the lens agree. */
 
-import type { Coordination } from '../../contract/coordination.ts';
-import { RegistryReader, type InterfaceListing, type Service } from '../../lenses/dubbo/registry.ts';
-import { accepts, paramOf, parseUrl, toOffer } from '../../lenses/dubbo/url.ts';
-import type { Reader } from '../../lenses/kit/reader.ts';
-import { Tree } from '../../lenses/kit/tree.ts';
-import { nodeName, parentPath } from '../../model/zpath.ts';
-import { mapPooled } from '../../tasks/pool.ts';
+import type { Coordination } from '../contract.ts';
+import { RegistryReader, type InterfaceListing, type Service } from '../../lenses/core/dubbo/registry.ts';
+import { accepts, paramOf, parseUrl, toOffer } from '../../lenses/core/dubbo/url.ts';
+import type { Reader } from '../../lenses/core/kit/reader.ts';
+import { Tree } from '../../lenses/core/kit/tree.ts';
+import { nodeName, parentPath } from '../../../core/model/zpath.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
 import type { Found } from './look.ts';
 
 const MAX_CONCURRENCY = 4;

@@ -4,9 +4,9 @@
  * so that a thousand locks do not hide the services.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { joinPath } from '../../model/zpath.ts';
-import { mapPooled } from '../../tasks/pool.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
 import { lookAt, type Found, type LookWish } from './look.ts';
 import type { NodeReader } from './nodes.ts';
 import { isEmptyFolder } from './places.ts';

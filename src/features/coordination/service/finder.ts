@@ -1,14 +1,14 @@
 /** The three ways to ask who holds what, for the app and the command line alike. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { onCancel } from '../../base/signal.ts';
-import type { CoordinationReport } from '../../contract/coordination.ts';
-import type { Lens } from '../../lenses/kit/lens.ts';
-import { isWithin, nodeName, parentPath } from '../../model/zpath.ts';
-import { readName } from '../../recipes/names.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import { Control } from '../../transfer/control.ts';
-import type { Endpoint } from '../../transfer/endpoint.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { onCancel } from '../../../core/base/signal.ts';
+import type { CoordinationReport } from '../contract.ts';
+import type { Lens } from '../../lenses/core/kit/lens.ts';
+import { isWithin, nodeName, parentPath } from '../../../core/model/zpath.ts';
+import { readName } from '../../../core/recipes/names.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import { Control } from '../../../core/transfer/control.ts';
+import type { Endpoint } from '../../../core/transfer/endpoint.ts';
 import { findCandidates } from './candidates.ts';
 import { findBelow, type Findable } from './find.ts';
 import { lookAt, type LookWish } from './look.ts';

@@ -3,12 +3,12 @@
  * never more certain than its recipe.
  */
 
-import type { Coordination, Participant } from '../../contract/coordination.ts';
-import type { Finding } from '../../contract/finding.ts';
-import { allowsDestructiveAdvice } from '../../model/confidence.ts';
-import { nodeName, parentPath } from '../../model/zpath.ts';
-import { findDeadlocks, type Held, type Step } from '../../recipes/deadlock.ts';
-import { suggestsLock } from '../../recipes/line.ts';
+import type { Coordination, Participant } from '../contract.ts';
+import type { Finding } from '../../../app/contract/finding.ts';
+import { allowsDestructiveAdvice } from '../../../core/model/confidence.ts';
+import { nodeName, parentPath } from '../../../core/model/zpath.ts';
+import { findDeadlocks, type Held, type Step } from '../../../core/recipes/deadlock.ts';
+import { suggestsLock } from '../../../core/recipes/line.ts';
 import type { Found } from './look.ts';
 import { checkServices } from './service-findings.ts';
 

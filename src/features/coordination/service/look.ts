@@ -1,15 +1,15 @@
 /** Looks at one folder: is it a lock, an election, a queue? Reads no more than is needed to say who has it and who is next. */
 
-import type { Coordination, Participant } from '../../contract/coordination.ts';
-import type { Service } from '../../lenses/dubbo/registry.ts';
-import type { Stat } from '../../model/stat.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import { nodeName } from '../../model/zpath.ts';
-import { readInstance } from '../../recipes/instance.ts';
-import { LEADER_NODES } from '../../recipes/names.ts';
-import { readAddresses } from '../../recipes/naming.ts';
-import type { Folder, Place, Recipe, RecipeNode } from '../../recipes/node.ts';
-import { recognise } from '../../recipes/recognise.ts';
+import type { Coordination, Participant } from '../contract.ts';
+import type { Service } from '../../lenses/core/dubbo/registry.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import { nodeName } from '../../../core/model/zpath.ts';
+import { readInstance } from '../../../core/recipes/instance.ts';
+import { LEADER_NODES } from '../../../core/recipes/names.ts';
+import { readAddresses } from '../../../core/recipes/naming.ts';
+import type { Folder, Place, Recipe, RecipeNode } from '../../../core/recipes/node.ts';
+import { recognise } from '../../../core/recipes/recognise.ts';
 import type { Listed, NodeReader } from './nodes.ts';
 
 export interface LookWish {

@@ -3,15 +3,15 @@
  * what is asked is counted; a node wider than LISTED_MAX is counted and not listed.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { BOUNDS, Reader, type LensSource } from '../../lenses/kit/reader.ts';
-import type { ServerTraits } from '../../model/capabilities.ts';
-import { KeeperError } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
-import type { Endpoint } from '../../transfer/endpoint.ts';
-import { NameList } from '../../transfer/walk/name-list.ts';
-import type { Source } from '../sources/source.ts';
-import { findStat } from '../../client/presence.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { BOUNDS, Reader, type LensSource } from '../../lenses/core/kit/reader.ts';
+import type { ServerTraits } from '../../../core/model/capabilities.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import type { Endpoint } from '../../../core/transfer/endpoint.ts';
+import { NameList } from '../../../core/transfer/walk/name-list.ts';
+import type { Source } from '../../../app/service/sources/source.ts';
+import { findStat } from '../../../core/client/presence.ts';
 
 /** More children than this are counted and not listed. */
 export const LISTED_MAX = 20_000;

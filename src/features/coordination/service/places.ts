@@ -1,9 +1,9 @@
 /** Where locks, elections, groups and services are kept: these paths are inspected first, however large the tree is. */
 
-import type { Stat } from '../../model/stat.ts';
-import { NAME_TABLE_FOLDERS, SEQUENCE_FOLDERS } from '../../recipes/naming.ts';
-import { inNamespaces, NAMESPACE_CHILDREN_MAX } from '../overview/namespaces.ts';
-import { WELL_KNOWN } from '../overview/well-known.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import { NAME_TABLE_FOLDERS, SEQUENCE_FOLDERS } from '../../../core/recipes/naming.ts';
+import { inNamespaces, NAMESPACE_CHILDREN_MAX } from '../../overview/service/namespaces.ts';
+import { WELL_KNOWN } from '../../overview/service/well-known.ts';
 import type { NodeReader } from './nodes.ts';
 
 /** Relative to the root; nothing below the last name of one is looked at unless the first is there. */

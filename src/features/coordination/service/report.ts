@@ -1,14 +1,14 @@
 /** What was found, made whole: where its sessions are, and what is odd about it. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { Coordination, CoordinationReport, Participant } from '../../contract/coordination.ts';
-import { BUILT_IN } from '../../lenses/built-in.ts';
-import type { Lens } from '../../lenses/kit/lens.ts';
-import { ProductOwnership } from '../../lenses/ownership.ts';
-import { parentPath } from '../../model/zpath.ts';
-import { NOBODY } from '../../recipes/node.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import type { SessionPlace, SessionPlaces } from '../sessions/find-sessions.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { Coordination, CoordinationReport, Participant } from '../contract.ts';
+import { BUILT_IN } from '../../lenses/core/built-in.ts';
+import type { Lens } from '../../lenses/core/kit/lens.ts';
+import { ProductOwnership } from '../../lenses/core/ownership.ts';
+import { parentPath } from '../../../core/model/zpath.ts';
+import { NOBODY } from '../../../core/recipes/node.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import type { SessionPlace, SessionPlaces } from '../../sessions/service/find-sessions.ts';
 import { deferToLenses } from './defer-to-lenses.ts';
 import { isDubboInterface, resolveDubboServices } from './dubbo-services.ts';
 import type { Findable } from './find.ts';

@@ -4,14 +4,14 @@
  * nodes there are.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { isWithin, joinPath } from '../../model/zpath.ts';
-import { recogniseSequence } from '../../recipes/naming.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import type { Control } from '../../transfer/control.ts';
-import type { Endpoint } from '../../transfer/endpoint.ts';
-import { isLeft, type SourceEntry } from '../../transfer/source.ts';
-import { LiveWalk } from '../../transfer/walk/live-walk.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { isWithin, joinPath } from '../../../core/model/zpath.ts';
+import { recogniseSequence } from '../../../core/recipes/naming.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import type { Control } from '../../../core/transfer/control.ts';
+import type { Endpoint } from '../../../core/transfer/endpoint.ts';
+import { isLeft, type SourceEntry } from '../../../core/transfer/source.ts';
+import { LiveWalk } from '../../../core/transfer/walk/live-walk.ts';
 import { findCandidates } from './candidates.ts';
 import type { Findable } from './find.ts';
 import { lookAt, type Found, type LookWish } from './look.ts';

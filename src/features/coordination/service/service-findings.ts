@@ -1,12 +1,12 @@
 /** Findings about service registries (Dubbo, Spring Cloud, Curator and others). Pure. */
 
-import type { Coordination, Participant } from '../../contract/coordination.ts';
-import type { Finding } from '../../contract/finding.ts';
-import { SESSION_EXPIRY_GRACE_MS, type Service } from '../../lenses/dubbo/registry.ts';
-import { paramOf } from '../../lenses/dubbo/url.ts';
-import { grouped } from '../../lenses/kit/report.ts';
-import { weakestConfidence } from '../../model/confidence.ts';
-import { nodeName, parentPath } from '../../model/zpath.ts';
+import type { Coordination, Participant } from '../contract.ts';
+import type { Finding } from '../../../app/contract/finding.ts';
+import { SESSION_EXPIRY_GRACE_MS, type Service } from '../../lenses/core/dubbo/registry.ts';
+import { paramOf } from '../../lenses/core/dubbo/url.ts';
+import { grouped } from '../../lenses/core/kit/report.ts';
+import { weakestConfidence } from '../../../core/model/confidence.ts';
+import { nodeName, parentPath } from '../../../core/model/zpath.ts';
 import type { Found } from './look.ts';
 
 const PATHS_MAX = 100;

@@ -1,8 +1,8 @@
 /** Scans a whole tree for recipes if it fits into the request budget. It reads no values. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { joinPath } from '../../model/zpath.ts';
-import { mapPooled } from '../../tasks/pool.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
 import { findCandidates } from './candidates.ts';
 import type { NodeReader } from './nodes.ts';
 

@@ -5,16 +5,16 @@
 
 import { defineStore } from 'pinia';
 import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue';
-import type { Coordination, CoordinationReport } from '../../contract/coordination.ts';
-import type { Failure } from '../../contract/shapes.ts';
-import { isWithin } from '../../model/zpath.ts';
-import { randomId } from '../base/random-id.ts';
-import { windowShown } from '../base/window-shown.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
-import { useConnectionsStore } from './connections.ts';
+import type { Coordination, CoordinationReport } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
+import { randomId } from '../../../app/view/base/random-id.ts';
+import { windowShown } from '../../../app/view/base/window-shown.ts';
+import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
-export type { Coordination, CoordinationReport, Participant } from '../../contract/coordination.ts';
-export type { Finding } from '../../contract/finding.ts';
+export type { Coordination, CoordinationReport, Participant } from '../contract.ts';
+export type { Finding } from '../../../app/contract/finding.ts';
 
 export interface CoordinationFacts {
   /** Null until it is read. */

@@ -1,8 +1,8 @@
 /** `log` and `inspect`: what was asked for, and how it is written. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { CHANGE_KINDS, type ChangeKind, type ChangeQuery } from '../../../contract/data-dir.ts';
-import { readBytes, readPath } from '../transfer/arguments.ts';
+import { CHANGE_KINDS, type ChangeKind, type ChangeQuery } from '../contract.ts';
+import { readBytes, readPath } from '../../../app/cli/arguments.ts';
 import { readMoment, readSessionId, type TypedMoment } from './words.ts';
 
 export const DATA_DIR_VERBS = ['log', 'inspect'] as const;

@@ -1,13 +1,13 @@
 /** The text output of `inspect`. */
 
-import type { Inspection, LogSpan, SkippedFile } from '../../../contract/data-dir.ts';
-import { formatConfidenceLabel } from '../../../model/confidence.ts';
-import { FILE_PROBLEMS, REMEDIES, SKIP_REASONS, VERDICT_ASSUMPTION } from '../../../model/file-problems.ts';
-import { SUSPECT_LOG_TEXTS, type SuspectLog } from '../../../model/suspect-logs.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { table } from '../look/text.ts';
-import { bytesText, countText, nodesText } from '../transfer/text-format.ts';
+import type { Inspection, LogSpan, SkippedFile } from '../contract.ts';
+import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
+import { FILE_PROBLEMS, REMEDIES, SKIP_REASONS, VERDICT_ASSUMPTION } from '../core/file-problems.ts';
+import { SUSPECT_LOG_TEXTS, type SuspectLog } from '../core/suspect-logs.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { table } from '../../sessions/cli/text.ts';
+import { bytesText, countText, nodesText } from '../../../app/cli/text-format.ts';
 import { momentText, spansText } from './report-text.ts';
 
 const SKIPPED_SHOWN_MAX = 20;

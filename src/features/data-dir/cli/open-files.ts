@@ -1,19 +1,19 @@
 /** A server's files for one command. */
 
-import type { CancelSignal } from '../../../base/signal.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { DataDir } from '../../../offline/data-dir.ts';
-import { countAfter } from '../../../offline/inspect.ts';
-import { newestTree, treeAt, zxidAtTime } from '../../../offline/moments.ts';
-import type { PastTree } from '../../../offline/past-tree.ts';
-import type { ReadWatch } from '../../../offline/ports.ts';
-import { treeSide } from '../../../offline/tree-session.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { DataDir } from '../core/data-dir.ts';
+import { countAfter } from '../core/inspect.ts';
+import { newestTree, treeAt, zxidAtTime } from '../core/moments.ts';
+import type { PastTree } from '../core/past-tree.ts';
+import type { ReadWatch } from '../core/ports.ts';
+import { treeSide } from '../core/tree-session.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
-import type { LiveSide } from '../../../transfer/api.ts';
-import { appDataDisk } from '../../app-data-disk.ts';
-import { nodesText } from '../transfer/text-format.ts';
+import type { LiveSide } from '../../../core/transfer/api.ts';
+import { appDataDisk } from '../node/app-data-disk.ts';
+import { nodesText } from '../../../app/cli/text-format.ts';
 import { formatSkippedFiles, formatSuspectLog } from './inspection-text.ts';
 import { momentText } from './report-text.ts';
 import type { TypedMoment } from './words.ts';

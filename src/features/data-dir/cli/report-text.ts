@@ -1,12 +1,12 @@
 /** The text output of `log`, and the parts that `inspect` shares. */
 
-import type { DeletionRun, LogSpan, PastSession, SessionTally } from '../../../contract/data-dir.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
+import type { DeletionRun, LogSpan, PastSession, SessionTally } from '../contract.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
 import { localTime } from '../../../platform/runtime/local-time.ts';
-import { table } from '../look/text.ts';
-import { quoteFileArgument, quoteZnodePath } from '../shell-quoting.ts';
-import { countText, timeText } from '../transfer/text-format.ts';
+import { table } from '../../sessions/cli/text.ts';
+import { quoteFileArgument, quoteZnodePath } from '../../../app/cli/shell-quoting.ts';
+import { countText, timeText } from '../../../app/cli/text-format.ts';
 
 /** A zxid, with its time where one is known. */
 export const momentText = ({ zxid, atMs }: { readonly zxid: bigint; readonly atMs: number }): string =>

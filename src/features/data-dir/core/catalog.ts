@@ -1,17 +1,17 @@
 /** Identifies the snapshots and logs of a directory by their content, and lists the files that are not used. */
 
-import type { CancelSignal } from '../base/signal.ts';
-import type { SkippedFile } from '../contract/data-dir.ts';
-import { SnapshotCodecs } from '../ensemble/log/compression.ts';
-import { logName, snapshotName } from '../ensemble/log/file-names.ts';
-import { readNamelessSnapshot } from '../ensemble/log/snapshot-reader.ts';
-import { StorageError } from '../ensemble/log/storage-error.ts';
-import type { Chunks } from '../ensemble/log/stream-codec.ts';
-import type { SnapshotTarget } from '../ensemble/txn/snapshot-content.ts';
-import { UsageError } from '../model/errors.ts';
-import type { SuspectLog } from '../model/suspect-logs.ts';
-import { throwIfCancelled } from '../tasks/cancel.ts';
-import { mapPooled } from '../tasks/pool.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { SkippedFile } from '../contract.ts';
+import { SnapshotCodecs } from '../../../server/log/compression.ts';
+import { logName, snapshotName } from '../../../server/log/file-names.ts';
+import { readNamelessSnapshot } from '../../../server/log/snapshot-reader.ts';
+import { StorageError } from '../../../server/log/storage-error.ts';
+import type { Chunks } from '../../../server/log/stream-codec.ts';
+import type { SnapshotTarget } from '../../../server/txn/snapshot-content.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import type { SuspectLog } from './suspect-logs.ts';
+import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
 import { findSuspectLogs } from './log/continuity.ts';
 import { IndexedLog } from './log/indexed-log.ts';
 import { probeLogRange, readFirstHeader } from './log/log-range.ts';

@@ -1,9 +1,9 @@
 /** Searches the logs. Must hold: one block is in memory at a time, and none is read that its index rules out. */
 
-import { CHANGE_KINDS, type ChangeQuery, type LoggedChange } from '../contract/data-dir.ts';
-import type { TxnHeader } from '../ensemble/txn/transaction.ts';
-import { isWithin } from '../model/zpath.ts';
-import { Op } from '../wire/operations.ts';
+import { CHANGE_KINDS, type ChangeQuery, type LoggedChange } from '../contract.ts';
+import type { TxnHeader } from '../../../server/txn/transaction.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
+import { Op } from '../../../core/wire/operations.ts';
 import { ZXID_MAX, type DataDir } from './data-dir.ts';
 import { KeyRole, mayHave, pathKey, sessionKey } from './log/bloom.ts';
 import { kindBit } from './log/index-builder.ts';

@@ -1,15 +1,15 @@
 /** The snapshots and logs of one server, in order. Logs are indexed only when they are needed. */
 
-import { decodeUtf8 } from '../base/text.ts';
-import type { CancelSignal } from '../base/signal.ts';
-import type { SkippedFile } from '../contract/data-dir.ts';
-import { follows } from '../ensemble/log/log-format.ts';
-import { readSnapshot } from '../ensemble/log/snapshot-reader.ts';
-import { StorageError } from '../ensemble/log/storage-error.ts';
-import type { SnapshotNode, SnapshotTarget } from '../ensemble/txn/snapshot-content.ts';
-import type { SuspectLog } from '../model/suspect-logs.ts';
-import { counterOf } from '../model/zxid.ts';
-import { throwIfCancelled } from '../tasks/cancel.ts';
+import { decodeUtf8 } from '../../../core/base/text.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { SkippedFile } from '../contract.ts';
+import { follows } from '../../../server/log/log-format.ts';
+import { readSnapshot } from '../../../server/log/snapshot-reader.ts';
+import { StorageError } from '../../../server/log/storage-error.ts';
+import type { SnapshotNode, SnapshotTarget } from '../../../server/txn/snapshot-content.ts';
+import type { SuspectLog } from './suspect-logs.ts';
+import { counterOf } from '../../../core/model/zxid.ts';
+import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import { DISCARDING_TARGET, identifyFiles, unpackSnapshot, type Catalog, type SnapshotFile } from './catalog.ts';
 import type { LogBlock } from './log/index-format.ts';
 import { readRange, type IndexedLog } from './log/indexed-log.ts';

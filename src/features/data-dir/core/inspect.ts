@@ -3,9 +3,9 @@
  * FileTxnSnapLog.restore and QuorumPeer.loadDataBase; test/interop/data-dir-verdicts.test.ts compares them with a server.
  */
 
-import type { Inspection, LogSpan } from '../contract/data-dir.ts';
-import { UsageError } from '../model/errors.ts';
-import { formatId } from '../model/zxid.ts';
+import type { Inspection, LogSpan } from '../contract.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { formatId } from '../../../core/model/zxid.ts';
 import type { DataDir } from './data-dir.ts';
 import { checkLogs } from './inspect/logs.ts';
 import { checkRecordSizes } from './inspect/max-buffer.ts';

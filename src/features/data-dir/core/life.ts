@@ -1,14 +1,14 @@
 /** One node through time, without building a tree. */
 
-import { equalBytes } from '../base/bytes.ts';
-import { decodeUtf8, encodeUtf8 } from '../base/text.ts';
-import type { ChangeKind, DeletionRun, LifeEvent } from '../contract/data-dir.ts';
-import type { TransferNode } from '../contract/transfer.ts';
-import { ownerOf } from '../ensemble/tree/data-tree.ts';
-import type { TxnBody, TxnHeader } from '../ensemble/txn/transaction.ts';
-import { OPEN_ACL, type Acl } from '../model/acl.ts';
-import { ownerKind, ttlOf } from '../model/create-mode.ts';
-import { readObject } from '../recipes/who.ts';
+import { equalBytes } from '../../../core/base/bytes.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import type { ChangeKind, DeletionRun, LifeEvent } from '../contract.ts';
+import type { TransferNode } from '../../../app/contract/jobs.ts';
+import { ownerOf } from '../../../server/tree/data-tree.ts';
+import type { TxnBody, TxnHeader } from '../../../server/txn/transaction.ts';
+import { OPEN_ACL, type Acl } from '../../../core/model/acl.ts';
+import { ownerKind, ttlOf } from '../../../core/model/create-mode.ts';
+import { readObject } from '../../../core/recipes/who.ts';
 import { findChanges, firstChange, headerFields, type FoundTxn, type LogQuery } from './changes.ts';
 import type { DataDir } from './data-dir.ts';
 import { createsEphemeral, type TxnPart } from './log/parts.ts';

@@ -1,7 +1,7 @@
 /** The tree of a moment: which moments the files have, and from which snapshot each is reached. */
 
-import { UsageError } from '../model/errors.ts';
-import { counterOf, formatId } from '../model/zxid.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { counterOf, formatId } from '../../../core/model/zxid.ts';
 import { firstChange } from './changes.ts';
 import { ZXID_MAX, type DataDir } from './data-dir.ts';
 import { PastTree } from './past-tree.ts';

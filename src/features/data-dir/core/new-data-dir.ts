@@ -1,10 +1,10 @@
 /** A tree as the files of a server that starts on it: one snapshot, taken at rest. */
 
-import { encodeUtf8 } from '../base/text.ts';
-import { snapshotName } from '../ensemble/log/file-names.ts';
-import { snapshotChunks } from '../ensemble/log/snapshot-writer.ts';
-import type { Chunks } from '../ensemble/log/stream-codec.ts';
-import { epochOf } from '../model/zxid.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
+import { snapshotName } from '../../../server/log/file-names.ts';
+import { snapshotChunks } from '../../../server/log/snapshot-writer.ts';
+import type { Chunks } from '../../../server/log/stream-codec.ts';
+import { epochOf } from '../../../core/model/zxid.ts';
 import type { DataDir } from './data-dir.ts';
 import { refusePartial } from './moments.ts';
 import type { PastTree } from './past-tree.ts';

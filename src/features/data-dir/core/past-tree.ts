@@ -3,13 +3,13 @@
  * server works: it has parts of later changes, and the tree is exact only once the replay has passed them.
  */
 
-import type { Precision } from '../contract/sources.ts';
-import type { DataTree } from '../ensemble/tree/data-tree.ts';
-import { ZkDatabase } from '../ensemble/tree/zk-database.ts';
-import type { Transaction } from '../ensemble/txn/transaction.ts';
-import { findSuspectLog, type SuspectLog } from '../model/suspect-logs.ts';
-import { pathLineage } from '../model/zpath.ts';
-import { counterOf, epochOf } from '../model/zxid.ts';
+import type { Precision } from '../../../app/contract/sources.ts';
+import type { DataTree } from '../../../server/tree/data-tree.ts';
+import { ZkDatabase } from '../../../server/tree/zk-database.ts';
+import type { Transaction } from '../../../server/txn/transaction.ts';
+import { findSuspectLog, type SuspectLog } from './suspect-logs.ts';
+import { pathLineage } from '../../../core/model/zpath.ts';
+import { counterOf, epochOf } from '../../../core/model/zxid.ts';
 import type { SnapshotFile } from './catalog.ts';
 import { ZXID_MAX, type DataDir } from './data-dir.ts';
 import { partsOf } from './log/parts.ts';

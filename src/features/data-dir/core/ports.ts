@@ -1,7 +1,7 @@
 /** A server's files as the platform hands them in. Nothing here can change one. */
 
-import type { CancelSignal } from '../base/signal.ts';
-import type { Chunks, StreamCodec } from '../ensemble/log/stream-codec.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { Chunks, StreamCodec } from '../../../server/log/stream-codec.ts';
 
 /** What the first bytes of a file show. */
 export interface FileContent {

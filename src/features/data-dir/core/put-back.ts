@@ -1,12 +1,12 @@
 /** What it takes to undo a session's deeds: each node as it was just before the session first touched it. */
 
-import type { SessionDeeds } from '../contract/transfer.ts';
-import type { DataTree } from '../ensemble/tree/data-tree.ts';
-import { UsageError } from '../model/errors.ts';
-import { isWithin, pathLineage } from '../model/zpath.ts';
-import { formatId } from '../model/zxid.ts';
-import type { Choice } from '../transfer/api.ts';
-import { relativePath } from '../transfer/order.ts';
+import type { SessionDeeds } from '../../../app/contract/jobs.ts';
+import type { DataTree } from '../../../server/tree/data-tree.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { isWithin, pathLineage } from '../../../core/model/zpath.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import type { Choice } from '../../../core/transfer/api.ts';
+import { relativePath } from '../../../core/transfer/order.ts';
 import { firstChange, partFits, type LogQuery } from './changes.ts';
 import { ZXID_MAX, type DataDir } from './data-dir.ts';
 import { createsEphemeral, partsOf } from './log/parts.ts';

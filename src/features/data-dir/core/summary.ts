@@ -1,10 +1,10 @@
 /** All logs at a glance, from their indexes: what they cover, what was deleted, and how busy each stretch of time was. */
 
-import type { ChangeQuery, DeletionRun, LogSpan, LogSummary, SessionTally, TimeBar } from '../contract/data-dir.ts';
-import { nodeName } from '../model/zpath.ts';
-import { counterOf, epochOf } from '../model/zxid.ts';
-import { readName } from '../recipes/names.ts';
-import { Op } from '../wire/operations.ts';
+import type { ChangeQuery, DeletionRun, LogSpan, LogSummary, SessionTally, TimeBar } from '../contract.ts';
+import { nodeName } from '../../../core/model/zpath.ts';
+import { counterOf, epochOf } from '../../../core/model/zxid.ts';
+import { readName } from '../../../core/recipes/names.ts';
+import { Op } from '../../../core/wire/operations.ts';
 import { findChanges, headerFields } from './changes.ts';
 import { ZXID_MAX, type DataDir } from './data-dir.ts';
 import { commonAncestor, DeletionRuns } from './log/deletion-runs.ts';

@@ -1,6 +1,6 @@
 /** Logs that are read, although they contradict the other logs of their directory. */
 
-import type { Confidence } from './confidence.ts';
+import type { Confidence } from '../../../core/model/confidence.ts';
 
 export interface SuspectLog {
   readonly name: string;

@@ -3,22 +3,22 @@
  * Who has the files may read every node, whatever its ACL says. Writes are answered with NotReadOnly.
  */
 
-import { concatBytes } from '../base/bytes.ts';
-import type { Clock } from '../base/clock.ts';
-import type { Random } from '../base/random.ts';
-import { connectZooKeeper } from '../client/connect-zookeeper.ts';
-import type { Transport } from '../client/transport.ts';
-import { replyFrame } from '../ensemble/processors/reply/reply-frames.ts';
-import type { DataTree } from '../ensemble/tree/data-tree.ts';
-import { ErrorCode } from '../model/error-code.ts';
-import type { LiveSide } from '../transfer/api.ts';
-import { encodeFrame, FrameDecoder, JUTE_MAX_BUFFER_DEFAULT } from '../wire/framing.ts';
-import { ustring } from '../wire/jute/codec.ts';
-import { JuteReader } from '../wire/jute/jute-reader.ts';
-import { Op, OPERATIONS } from '../wire/operations.ts';
-import { MultiReadRequest } from '../wire/operations/multi.ts';
-import { ConnectResponse, PASSWORD_BYTES } from '../wire/records/connect.ts';
-import { RequestHeader } from '../wire/records/headers.ts';
+import { concatBytes } from '../../../core/base/bytes.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { Random } from '../../../core/base/random.ts';
+import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
+import type { Transport } from '../../../core/client/transport.ts';
+import { replyFrame } from '../../../server/processors/reply/reply-frames.ts';
+import type { DataTree } from '../../../server/tree/data-tree.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import type { LiveSide } from '../../../core/transfer/api.ts';
+import { encodeFrame, FrameDecoder, JUTE_MAX_BUFFER_DEFAULT } from '../../../core/wire/framing.ts';
+import { ustring } from '../../../core/wire/jute/codec.ts';
+import { JuteReader } from '../../../core/wire/jute/jute-reader.ts';
+import { Op, OPERATIONS } from '../../../core/wire/operations.ts';
+import { MultiReadRequest } from '../../../core/wire/operations/multi.ts';
+import { ConnectResponse, PASSWORD_BYTES } from '../../../core/wire/records/connect.ts';
+import { RequestHeader } from '../../../core/wire/records/headers.ts';
 import { kindOfOwner } from './life.ts';
 import type { PastTree } from './past-tree.ts';
 

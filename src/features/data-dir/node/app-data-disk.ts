@@ -1,11 +1,11 @@
 /** Servers' files as the app and the command line open them: both use the same indexes. */
 
 import { join, resolve } from 'node:path';
-import { parseProperties } from '../ensemble/config/properties.ts';
-import { UsageError } from '../model/errors.ts';
-import type { DataDisk } from '../offline/ports.ts';
-import { nodeDataDisk } from '../platform/data-files/data-disk.ts';
-import { readTextFile } from '../platform/files/text-files.ts';
+import { parseProperties } from '../../../server/config/properties.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import type { DataDisk } from '../core/ports.ts';
+import { nodeDataDisk } from './data-disk.ts';
+import { readTextFile } from '../../../platform/files/text-files.ts';
 
 /** @param dataDirectory the app's own */
 export const appDataDisk = (dataDirectory: string): DataDisk => nodeDataDisk(join(dataDirectory, 'indexes'), foldersOf);

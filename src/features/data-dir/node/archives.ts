@@ -9,10 +9,10 @@ import { promisify } from 'node:util';
 import { createGunzip } from 'node:zlib';
 import { extract } from 'tar-stream';
 import yauzl from 'yauzl';
-import { concatBytes, NO_BYTES } from '../../base/bytes.ts';
-import { onCancel, type CancelSignal } from '../../base/signal.ts';
-import { CancelledError, UsageError } from '../../model/errors.ts';
-import { fileFailure } from '../files/file-failure.ts';
+import { concatBytes, NO_BYTES } from '../../../core/base/bytes.ts';
+import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
+import { CancelledError, UsageError } from '../../../core/model/errors.ts';
+import { fileFailure } from '../../../platform/files/file-failure.ts';
 import { classifyFile, classifyHead, HEAD_BYTES, toFileContent } from './file-content.ts';
 import { isServerFile, OTHER_FILES_MAX, type FoundFile } from './find-files.ts';
 

@@ -4,8 +4,8 @@ import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { systemCode } from '../../base/thrown.ts';
-import type { DataFile } from '../../offline/ports.ts';
+import { systemCode } from '../../../core/base/thrown.ts';
+import type { DataFile } from '../core/ports.ts';
 
 const KEPT_MS = 30 * 86_400_000;
 const OWNER_ONLY = { recursive: true, mode: 0o700 };

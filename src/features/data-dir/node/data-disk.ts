@@ -3,12 +3,12 @@
 import { createReadStream } from 'node:fs';
 import { readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { UsageError, ZooError } from '../../model/errors.ts';
-import type { DataDisk, DataFile, DataFiles, NewFiles } from '../../offline/ports.ts';
-import { pathsOf } from '../local-ensemble/layout.ts';
-import { nodeGzip } from '../runtime/node-gzip.ts';
-import { nodeStorage } from '../server/node-storage.ts';
-import { fileFailure } from '../files/file-failure.ts';
+import { UsageError, ZooError } from '../../../core/model/errors.ts';
+import type { DataDisk, DataFile, DataFiles, NewFiles } from '../core/ports.ts';
+import { pathsOf } from '../../local-ensemble/node/layout.ts';
+import { nodeGzip } from '../../../platform/runtime/node-gzip.ts';
+import { nodeStorage } from '../../../platform/server/node-storage.ts';
+import { fileFailure } from '../../../platform/files/file-failure.ts';
 import { indexKeeper, sweepCache, unpackingFolder } from './cache.ts';
 import { classifyFile, hasServerContent } from './file-content.ts';
 import {

@@ -2,9 +2,9 @@
 
 import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { systemCode } from '../../base/thrown.ts';
-import type { FileContent } from '../../offline/ports.ts';
-import { fileFailure } from '../files/file-failure.ts';
+import { systemCode } from '../../../core/base/thrown.ts';
+import type { FileContent } from '../core/ports.ts';
+import { fileFailure } from '../../../platform/files/file-failure.ts';
 import { classifyFile, toFileContent } from './file-content.ts';
 
 export interface FoundFile {

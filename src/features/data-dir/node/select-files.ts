@@ -1,7 +1,7 @@
 /** Selects the files of one server among those that were found. */
 
 import { basename, dirname, join } from 'node:path';
-import { UsageError } from '../../model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import { DATA_NAME, NOTE_NAME, TEXT_NAME, type FoundFile } from './find-files.ts';
 
 export interface SelectedFiles {

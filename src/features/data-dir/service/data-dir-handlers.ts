@@ -1,24 +1,24 @@
 /** The handlers of `dataDir.*`. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { Result } from '../../contract/contract.ts';
-import type { dataDirCommands, LoggedChange } from '../../contract/data-dir.ts';
-import type { LabOptions } from '../../contract/local-ensemble.ts';
-import { UsageError } from '../../model/errors.ts';
-import { formatId } from '../../model/zxid.ts';
-import { findChanges, headerFields, type FoundTxn } from '../../offline/changes.ts';
-import { ZXID_MAX } from '../../offline/data-dir.ts';
-import { inspectFiles } from '../../offline/inspect.ts';
-import { changesOfNode, lifeOf, nodeAt } from '../../offline/life.ts';
-import { newestTree, treeAt } from '../../offline/moments.ts';
-import { filesOfTree, repairedFiles } from '../../offline/new-data-dir.ts';
-import type { ReadWatch } from '../../offline/ports.ts';
-import { summariseLogs, tallySession, timeBars } from '../../offline/summary.ts';
-import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { HandlersOf, Tell } from '../context.ts';
-import type { LocalEnsembles } from '../local-ensemble/local-ensembles.ts';
-import type { Ports } from '../ports.ts';
-import type { Sources } from '../sources/sources.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { Result } from '../../../app/contract/contract.ts';
+import type { dataDirCommands, LoggedChange } from '../contract.ts';
+import type { LabOptions } from '../../local-ensemble/contract.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { findChanges, headerFields, type FoundTxn } from '../core/changes.ts';
+import { ZXID_MAX } from '../core/data-dir.ts';
+import { inspectFiles } from '../core/inspect.ts';
+import { changesOfNode, lifeOf, nodeAt } from '../core/life.ts';
+import { newestTree, treeAt } from '../core/moments.ts';
+import { filesOfTree, repairedFiles } from '../core/new-data-dir.ts';
+import type { ReadWatch } from '../core/ports.ts';
+import { summariseLogs, tallySession, timeBars } from '../core/summary.ts';
+import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
+import type { HandlersOf, Tell } from '../../../app/service/context.ts';
+import type { LocalEnsembles } from '../../local-ensemble/service/local-ensembles.ts';
+import type { Ports } from '../../../app/service/ports.ts';
+import type { Sources } from '../../../app/service/sources/sources.ts';
 import type { OpenDataDir } from './open-data-dir.ts';
 import { planPutBack } from './plan-put-back.ts';
 

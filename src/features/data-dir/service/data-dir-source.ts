@@ -1,16 +1,16 @@
 /** A data directory as a source: the tree of the moment that is shown. */
 
-import type { ReadInfo } from '../../contract/shapes.ts';
-import type { StillSource } from '../../contract/sources.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
-import type { PastTree } from '../../offline/past-tree.ts';
-import { relativePath } from '../../transfer/order.ts';
-import type { OpenDataDir } from '../data-dir/open-data-dir.ts';
-import { plainData } from '../util/plain-bytes.ts';
-import { namesVector, NO_RIGHTS } from './file-source.ts';
-import type { Source } from './source.ts';
+import type { ReadInfo } from '../../../app/contract/shapes.ts';
+import type { StillSource } from '../../../app/contract/sources.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import type { PastTree } from '../core/past-tree.ts';
+import { relativePath } from '../../../core/transfer/order.ts';
+import type { OpenDataDir } from './open-data-dir.ts';
+import { plainData } from '../../../app/service/util/plain-bytes.ts';
+import { namesVector, NO_RIGHTS } from '../../../app/service/sources/file-source.ts';
+import type { Source } from '../../../app/service/sources/source.ts';
 
 /** @param name what its nodes are said to be read from */
 export function dataDirSource(name: string, open: OpenDataDir): Source {

@@ -1,14 +1,14 @@
 /** A data directory that is open in the app, at one moment. Must hold: one move at a time; a tree that was lent never moves. */
 
-import type { MomentWish } from '../../contract/data-dir.ts';
-import type { SessionDeeds } from '../../contract/transfer.ts';
-import { firstChange } from '../../offline/changes.ts';
-import { ZXID_MAX, type DataDir } from '../../offline/data-dir.ts';
-import { newestTree, treeAt, zxidAtTime } from '../../offline/moments.ts';
-import type { PastTree } from '../../offline/past-tree.ts';
-import type { ReadWatch } from '../../offline/ports.ts';
-import { beforeDeeds, type BeforeDeeds } from '../../offline/put-back.ts';
-import { createCancel, throwIfCancelled } from '../../tasks/cancel.ts';
+import type { MomentWish } from '../contract.ts';
+import type { SessionDeeds } from '../../../app/contract/jobs.ts';
+import { firstChange } from '../core/changes.ts';
+import { ZXID_MAX, type DataDir } from '../core/data-dir.ts';
+import { newestTree, treeAt, zxidAtTime } from '../core/moments.ts';
+import type { PastTree } from '../core/past-tree.ts';
+import type { ReadWatch } from '../core/ports.ts';
+import { beforeDeeds, type BeforeDeeds } from '../core/put-back.ts';
+import { createCancel, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import type { PastSessions } from './past-sessions.ts';
 
 /** A replay of more than this is slower than a snapshot, and could not be cancelled. */

@@ -1,14 +1,14 @@
 /** Who a session of the logs was. Transactions carry no address: it comes from logs of text, from the app's memory, or from the session's own nodes. */
 
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
-import type { ChangeKind, PastSession } from '../../contract/data-dir.ts';
-import { UsageError } from '../../model/errors.ts';
-import { parseId } from '../../model/zxid.ts';
-import { firstChange } from '../../offline/changes.ts';
-import type { DataDir } from '../../offline/data-dir.ts';
-import type { DataFile, ReadWatch } from '../../offline/ports.ts';
-import type { RememberedSessions } from '../sessions/remembered.ts';
-import { sayingOf, whoOf } from '../sessions/who-of.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import type { ChangeKind, PastSession } from '../contract.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { parseId } from '../../../core/model/zxid.ts';
+import { firstChange } from '../core/changes.ts';
+import type { DataDir } from '../core/data-dir.ts';
+import type { DataFile, ReadWatch } from '../core/ports.ts';
+import type { RememberedSessions } from '../../sessions/service/remembered.ts';
+import { sayingOf, whoOf } from '../../sessions/service/who-of.ts';
 
 type Identity = Pick<PastSession, 'address' | 'who' | 'toldBy'>;
 

@@ -1,17 +1,17 @@
 /** Putting back as an ordinary job: which nodes, from which tree, and what becomes of those that are there. */
 
-import type { ZooKeeper } from '../../client/api.ts';
-import { isThere } from '../../client/presence.ts';
-import type { Result } from '../../contract/contract.ts';
-import type { PutBackWish } from '../../contract/data-dir.ts';
-import { UsageError } from '../../model/errors.ts';
-import { isWithin, pathLineage } from '../../model/zpath.ts';
-import { formatId } from '../../model/zxid.ts';
-import { commonAncestor } from '../../offline/log/deletion-runs.ts';
-import { refusePartial } from '../../offline/moments.ts';
-import type { ReadWatch } from '../../offline/ports.ts';
-import { choicesOf, DEEDS_NODES_MAX } from '../../offline/put-back.ts';
-import { relativePath } from '../../transfer/order.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { isThere } from '../../../core/client/presence.ts';
+import type { Result } from '../../../app/contract/contract.ts';
+import type { PutBackWish } from '../contract.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { isWithin, pathLineage } from '../../../core/model/zpath.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { commonAncestor } from '../core/log/deletion-runs.ts';
+import { refusePartial } from '../core/moments.ts';
+import type { ReadWatch } from '../core/ports.ts';
+import { choicesOf, DEEDS_NODES_MAX } from '../core/put-back.ts';
+import { relativePath } from '../../../core/transfer/order.ts';
 import type { OpenDataDir } from './open-data-dir.ts';
 
 /** @throws UsageError NoSuchMoment, NothingToPutBack, TooManyNodes, BadPath for what lies outside the target's chroot */

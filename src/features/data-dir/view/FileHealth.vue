@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** What is wrong with a server's files, the way out, and each file. */
 import { computed, ref, shallowRef } from 'vue';
-import type { Inspection } from '../../../contract/data-dir.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useDataDirStore } from '../../stores/data-dir.ts';
-import Button from '../base/Button.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import LocalPathField from '../base/LocalPathField.vue';
-import DataTable from '../view/DataTable.vue';
-import FindingRow from '../view/FindingRow.vue';
-import type { Column } from '../view/table-rows.ts';
+import type { Inspection } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useDataDirStore } from './store.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import LocalPathField from '../../../app/view/components/base/LocalPathField.vue';
+import DataTable from '../../../app/view/components/patterns/DataTable.vue';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
+import type { Column } from '../../../app/view/components/patterns/table-rows.ts';
 
 const { connectionId, inspection, path } = defineProps<{
   connectionId: string;

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 /** The life of a node: every change with who made it, the difference of the chosen one, and the ways to put it back. */
 import { computed, ref, watch } from 'vue';
-import type { LifeEvent, PutBackWish } from '../../../contract/data-dir.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { useAsked, useDataDirStore } from '../../stores/data-dir.ts';
-import { useNodeStore } from '../../stores/node.ts';
-import ErrorNote from '../base/ErrorNote.vue';
-import Waiting from '../base/Waiting.vue';
-import NodeSides from '../transfer/NodeSides.vue';
+import type { LifeEvent, PutBackWish } from '../contract.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useAsked, useDataDirStore } from './store.ts';
+import { useNodeStore } from '../../../app/view/stores/node.ts';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import Waiting from '../../../app/view/components/base/Waiting.vue';
+import NodeSides from '../../../app/view/components/jobs/NodeSides.vue';
 import PutBack from './PutBack.vue';
 import SessionName from './SessionName.vue';
 import { wishOfDeletion } from './put-back-wishes.ts';

@@ -1,21 +1,21 @@
 <script setup lang="ts">
 /** Into which ensemble, and what: each button opens the preview of a job. */
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
-import type { PutBackWish } from '../../../contract/data-dir.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { findSuspectLog } from '../../../model/suspect-logs.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useCommandsStore } from '../../stores/commands.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { useDataDirStore } from '../../stores/data-dir.ts';
-import { useProfilesStore } from '../../stores/profiles.ts';
-import Button from '../base/Button.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import Select from '../base/Select.vue';
-import NoteBar from '../node/NoteBar.vue';
-import DetailPart from '../view/DetailPart.vue';
+import type { PutBackWish } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { findSuspectLog } from '../core/suspect-logs.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useCommandsStore } from '../../../app/view/stores/commands.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useDataDirStore } from './store.ts';
+import { useProfilesStore } from '../../../app/view/stores/profiles.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import Select from '../../../app/view/components/base/Select.vue';
+import NoteBar from '../../../app/view/components/node/NoteBar.vue';
+import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
 
 const { connectionId, offers } = defineProps<{
   connectionId: string;

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Who a session of the logs was: in a few words, or with all that is known. */
 import { computed, watch } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useAsked, useDataDirStore } from '../../stores/data-dir.ts';
-import DetailPart from '../view/DetailPart.vue';
+import { visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useAsked, useDataDirStore } from './store.ts';
+import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
 
 const {
   connectionId,

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The files of a data directory that were not read, each with the reason. */
 import { computed, ref } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useAsked } from '../../stores/data-dir.ts';
-import FindingRow from '../view/FindingRow.vue';
+import { visible } from '../../../core/model/visible-text.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useAsked } from './store.ts';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();

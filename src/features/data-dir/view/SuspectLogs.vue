@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The logs of a data directory that may be from another server or ensemble. */
 import { computed } from 'vue';
-import type { StillSource } from '../../../contract/sources.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { useText } from '../../i18n/use-text.ts';
-import FindingRow from '../view/FindingRow.vue';
+import type { StillSource } from '../../../app/contract/sources.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
 const { source } = defineProps<{ source: StillSource }>();
 const { t } = useText();

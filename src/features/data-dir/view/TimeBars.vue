@@ -2,11 +2,11 @@
 /** Changes over time, deletions below the line, and the handle of the moment that is shown. */
 import { ZoomIn, ZoomOut } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { LogSummary, TimeBar } from '../../../contract/data-dir.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useAsked, useDataDirStore } from '../../stores/data-dir.ts';
-import IconButton from '../base/IconButton.vue';
+import type { LogSummary, TimeBar } from '../contract.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useAsked, useDataDirStore } from './store.ts';
+import IconButton from '../../../app/view/components/base/IconButton.vue';
 import { placeOfTime, timeMarks, timeTicks, type TimeRange } from './time-marks.ts';
 
 const { connectionId, summary, atMs } = defineProps<{ connectionId: string; summary: LogSummary; atMs: number }>();

@@ -2,18 +2,18 @@
 /** Over the tree of a data directory: the moment that it shows, and every way to another. */
 import { ChevronLast, ChevronLeft, ChevronRight } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import type { StillSource } from '../../../contract/sources.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useDataDirStore } from '../../stores/data-dir.ts';
-import { useToastsStore } from '../../stores/toasts.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import IconButton from '../base/IconButton.vue';
-import Spinner from '../base/Spinner.vue';
-import Switch from '../base/Switch.vue';
-import NoteBar from '../node/NoteBar.vue';
+import type { StillSource } from '../../../app/contract/sources.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useDataDirStore } from './store.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import IconButton from '../../../app/view/components/base/IconButton.vue';
+import Spinner from '../../../app/view/components/base/Spinner.vue';
+import Switch from '../../../app/view/components/base/Switch.vue';
+import NoteBar from '../../../app/view/components/node/NoteBar.vue';
 import TimeBars from './TimeBars.vue';
 import { typedMoment } from './typed-moment.ts';
 

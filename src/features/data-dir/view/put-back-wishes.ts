@@ -1,6 +1,6 @@
 /** What the buttons that put back ask for. */
 
-import type { DeletionRun, PutBackWish } from '../../../contract/data-dir.ts';
+import type { DeletionRun, PutBackWish } from '../contract.ts';
 
 /** All that a deletion took away. */
 export const wishOfDeletion = ({ session, path, firstZxid, lastZxid }: DeletionRun): PutBackWish => ({

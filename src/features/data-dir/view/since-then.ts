@@ -1,11 +1,11 @@
 /** What became of the nodes of a past tree in the live ensemble. Only rows on screen are asked about, each once for a moment. */
 
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
-import { parentPath } from '../../model/zpath.ts';
-import { backend } from './backend.ts';
-import { useConnectionsStore } from './connections.ts';
-import { useDataDirStore } from './data-dir.ts';
-import { useTransfersStore } from './transfers.ts';
+import { parentPath } from '../../../core/model/zpath.ts';
+import { backend } from '../../../app/view/stores/backend.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useDataDirStore } from './store.ts';
+import { useTransfersStore } from '../../../app/view/stores/jobs.ts';
 
 export type SinceThen = 'gone' | 'changed' | null;
 

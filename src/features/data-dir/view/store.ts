@@ -2,24 +2,24 @@
 
 import { defineStore } from 'pinia';
 import { computed, effectScope, onScopeDispose, shallowReactive, watch, type EffectScope } from 'vue';
-import type { ConnectionState } from '../../contract/connections.ts';
-import type { CommandName, Params, Result } from '../../contract/contract.ts';
-import type { ChangeQuery, LogSummary, MomentWish, PastSession, PutBackWish } from '../../contract/data-dir.ts';
-import type { Failure } from '../../contract/shapes.ts';
-import { useText } from '../i18n/use-text.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
-import { useConfigurationStore } from './configuration.ts';
-import { useConnectionsStore } from './connections.ts';
-import { useCoordinationStore } from './coordination.ts';
-import { useDialogsStore } from './dialogs.ts';
-import { useLensesStore } from './lenses.ts';
-import { useProfilesStore } from './profiles.ts';
-import { useSearchStore } from './search.ts';
-import { useToastsStore } from './toasts.ts';
-import { useTreeStore } from './tree.ts';
-import { useWorkbenchStore } from './workbench.ts';
+import type { ConnectionState } from '../../../app/contract/connections.ts';
+import type { CommandName, Params, Result } from '../../../app/contract/contract.ts';
+import type { ChangeQuery, LogSummary, MomentWish, PastSession, PutBackWish } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { useConfigurationStore } from '../../configuration/view/store.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useCoordinationStore } from '../../coordination/view/store.ts';
+import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
+import { useLensesStore } from '../../lenses/view/store.ts';
+import { useProfilesStore } from '../../../app/view/stores/profiles.ts';
+import { useSearchStore } from '../../search/view/store.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import { useTreeStore } from '../../../app/view/stores/tree.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
-export { CHANGE_KINDS } from '../../contract/data-dir.ts';
+export { CHANGE_KINDS } from '../contract.ts';
 
 type Question = Extract<CommandName, `dataDir.${string}`>;
 

@@ -1,6 +1,6 @@
 /** What is written on the line of time. Places are parts of its width, 0 to 1. */
 
-import type { LogSummary, TimeBar } from '../../../contract/data-dir.ts';
+import type { LogSummary, TimeBar } from '../contract.ts';
 
 export interface TimeRange {
   readonly sinceMs: number;

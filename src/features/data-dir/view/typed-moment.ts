@@ -1,8 +1,8 @@
 /** A zxid or a time, as somebody typed it into a field. */
 
-import type { MomentWish } from '../../../contract/data-dir.ts';
-import { readTime } from '../../../filter/read-time.ts';
-import { parseId } from '../../../model/zxid.ts';
+import type { MomentWish } from '../contract.ts';
+import { readTime } from '../../../core/filter/read-time.ts';
+import { parseId } from '../../../core/model/zxid.ts';
 
 /** @returns null for what is neither */
 export function typedMoment(text: string): Extract<MomentWish, { to: 'zxid' | 'time' }> | null {

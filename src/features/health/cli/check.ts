@@ -1,12 +1,12 @@
 /** `zooscope check`: the check-up as a report and an exit code. */
 
-import type { CancelSignal } from '../../../base/signal.ts';
-import type { CheckupPoint } from '../../../contract/monitoring.ts';
-import type { Rules } from '../../../monitoring/rules/rules.ts';
-import { POINTS, type PointName } from '../../../monitoring/words/points.ts';
-import { findingText, findSource, formatReason, reportText, sourceOf } from '../../../monitoring/words/wording.ts';
-import { runCheckup } from '../../../services/monitoring/run-checkup.ts';
-import { jsonLine } from '../look/json.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { CheckupPoint } from '../contract.ts';
+import type { Rules } from '../core/rules/rules.ts';
+import { POINTS, type PointName } from '../core/messages/points.ts';
+import { findingText, findSource, formatReason, reportText, sourceOf } from '../core/messages/wording.ts';
+import { runCheckup } from '../service/run-checkup.ts';
+import { jsonLine } from '../../../app/cli/json.ts';
 import type { MonitoringOptions } from './command.ts';
 import type { MonitoredEnsemble } from './monitored-ensemble.ts';
 

@@ -1,15 +1,15 @@
 /** `check`, `watch` and `rules`: what was asked for, and how it is written. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { splitAddress, type HostPort } from '../../../model/server-names.ts';
-import { POINT_NAMES } from '../../../monitoring/words/points.ts';
-import { namesConnection } from '../access/access-options.ts';
-import { namesFiles } from '../data-dir/words.ts';
-import { lookTextOf, sharedOptions, type LookText } from '../look/command.ts';
-import { readBytes, readPath } from '../transfer/arguments.ts';
-import type { Environment } from '../transfer/commands.ts';
-import { SAVED } from '../transfer/typed-command.ts';
-import { WEBHOOK_FORMATS, type WebhookFormat } from '../../../monitoring/webhooks/webhook.ts';
+import { splitAddress, type HostPort } from '../../../core/model/server-names.ts';
+import { POINT_NAMES } from '../core/messages/points.ts';
+import { namesConnection } from '../../../app/cli/access/access-options.ts';
+import { namesFiles } from '../../data-dir/cli/words.ts';
+import { lookTextOf, sharedOptions, type LookText } from '../../sessions/cli/command.ts';
+import { readBytes, readPath } from '../../../app/cli/arguments.ts';
+import type { Environment } from '../../transfer/cli/commands.ts';
+import { SAVED } from '../../transfer/cli/typed-command.ts';
+import { WEBHOOK_FORMATS, type WebhookFormat } from '../core/webhooks/webhook.ts';
 
 export const MONITORING_VERBS = ['check', 'watch', 'rules'] as const;
 

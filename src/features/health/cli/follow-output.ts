@@ -1,18 +1,18 @@
 /** What `zooscope watch` prints: events and alarms as they come, and a status line; or all of it as JSON. */
 
-import type { HealthEvent } from '../../../contract/monitoring.ts';
-import { formatConfidenceLabel } from '../../../model/confidence.ts';
-import type { EnsembleHealth } from '../../../model/ensemble-health.ts';
-import { oneLine } from '../../../model/visible-text.ts';
-import { METRIC_NAMES, METRICS, overallOf, valueOf, type MetricName } from '../../../monitoring/metrics.ts';
-import type { Alarms } from '../../../monitoring/rules/alarms.ts';
-import type { Evidence } from '../../../monitoring/rules/breaches.ts';
-import { formatValue, MINUTE } from '../../../monitoring/units.ts';
-import { SERVER_STATES } from '../../../monitoring/words/server-states.ts';
+import type { HealthEvent } from '../contract.ts';
+import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
+import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
+import { oneLine } from '../../../core/model/visible-text.ts';
+import { METRIC_NAMES, METRICS, overallOf, valueOf, type MetricName } from '../core/metrics.ts';
+import type { Alarms } from '../core/rules/alarms.ts';
+import type { Evidence } from '../core/rules/breaches.ts';
+import { formatValue, MINUTE } from '../core/units.ts';
+import { SERVER_STATES } from '../core/messages/server-states.ts';
 import { localClock } from '../../../platform/runtime/local-time.ts';
-import type { Outcome } from '../../../services/monitoring/monitor.ts';
-import { messageOf, type AlarmMessage } from '../../../services/monitoring/outbox.ts';
-import { jsonLine } from '../look/json.ts';
+import type { Outcome } from '../service/monitor.ts';
+import { messageOf, type AlarmMessage } from '../service/outbox.ts';
+import { jsonLine } from '../../../app/cli/json.ts';
 
 const CLEAR_LINE = '\r\u001b[K';
 /** A reader that takes nothing must stop no alarm, and fill no memory. */

@@ -1,17 +1,17 @@
 /** `zooscope watch`: reads the servers until it is ended, whatever becomes of them. */
 
 import { createServer, type Server } from 'node:http';
-import type { Logger } from '../../../base/logger.ts';
-import type { HealthFinding } from '../../../contract/monitoring.ts';
-import { UsageError } from '../../../model/errors.ts';
-import { formatAddress, type HostPort } from '../../../model/server-names.ts';
-import { metricsPage } from '../../../monitoring/exports/metrics-page.ts';
-import { findingOf, tagProduct, type Evidence } from '../../../monitoring/rules/breaches.ts';
-import { findingText, KEEPER_COMMANDS, WHITELIST } from '../../../monitoring/words/wording.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import type { HealthFinding } from '../contract.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { formatAddress, type HostPort } from '../../../core/model/server-names.ts';
+import { metricsPage } from '../core/exports/metrics-page.ts';
+import { findingOf, tagProduct, type Evidence } from '../core/rules/breaches.ts';
+import { findingText, KEEPER_COMMANDS, WHITELIST } from '../core/messages/wording.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { listenExclusively } from '../../../platform/network/listen-exclusively.ts';
-import { nodeMessenger, runWithInput } from '../../../platform/network/node-messenger.ts';
-import { Monitor } from '../../../services/monitoring/monitor.ts';
+import { nodeMessenger, runWithInput } from '../node/node-messenger.ts';
+import { Monitor } from '../service/monitor.ts';
 import {
   environmentOf,
   messageOf,
@@ -19,8 +19,8 @@ import {
   receiversOf,
   testReceivers,
   type Receiver,
-} from '../../../services/monitoring/outbox.ts';
-import { pause } from '../../../tasks/cancel.ts';
+} from '../service/outbox.ts';
+import { pause } from '../../../core/tasks/cancel.ts';
 import type { CheckParts } from './check.ts';
 import { FollowOutput } from './follow-output.ts';
 import type { MonitoredEnsemble } from './monitored-ensemble.ts';

@@ -1,19 +1,19 @@
 /** The ensemble of `check` and `watch`: its rounds, and a session that is replaced when it is over. */
 
-import type { CancelSignal } from '../../../base/signal.ts';
-import { decodeUtf8 } from '../../../base/text.ts';
-import type { ZooKeeper } from '../../../client/api.ts';
-import { formatConnectString } from '../../../client/connect-string.ts';
-import type { ServerAddress } from '../../../client/transport.ts';
-import type { ClusterStatus } from '../../../contract/cluster.ts';
-import { ZooError } from '../../../model/errors.ts';
-import { MINUTE } from '../../../monitoring/units.ts';
-import { askAll, nothingKept, type Kept } from '../../../services/cluster/cluster-round.ts';
-import { isConnected, type MonitorTarget } from '../../../services/monitoring/target.ts';
-import type { AskServer } from '../../../services/ports.ts';
-import type { Asking } from '../../../services/sessions/asking.ts';
-import { createCancel } from '../../../tasks/cancel.ts';
-import type { OneEnsemble } from '../look/one-ensemble.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { decodeUtf8 } from '../../../core/base/text.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { formatConnectString } from '../../../core/client/connect-string.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import type { ClusterStatus } from '../../../app/contract/cluster.ts';
+import { ZooError } from '../../../core/model/errors.ts';
+import { MINUTE } from '../core/units.ts';
+import { askAll, nothingKept, type Kept } from '../../../app/service/cluster/cluster-round.ts';
+import { isConnected, type MonitorTarget } from '../service/target.ts';
+import type { AskServer } from '../../../app/service/ports.ts';
+import type { Asking } from '../../sessions/service/asking.ts';
+import { createCancel } from '../../../core/tasks/cancel.ts';
+import type { OneEnsemble } from '../../../app/cli/one-ensemble.ts';
 import type { MonitoringOptions } from './command.ts';
 
 export class MonitoredEnsemble implements MonitorTarget {

@@ -3,8 +3,8 @@
  * replies, so that they cannot disagree.
  */
 
-import type { Alarm } from '../contract/monitoring.ts';
-import { judgeHealth, type Answer, type EnsembleHealth, type RoundFacts } from '../model/ensemble-health.ts';
+import type { Alarm } from '../contract.ts';
+import { judgeHealth, type Answer, type EnsembleHealth, type RoundFacts } from '../../../core/model/ensemble-health.ts';
 
 const STATES = {
   serves: 'up',

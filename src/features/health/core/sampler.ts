@@ -3,9 +3,9 @@
  * difference of two readings. Must hold: a counter that began anew, and a gap in the readings, give no figure.
  */
 
-import type { ClusterStatus, ServerStatus } from '../contract/cluster.ts';
-import type { HealthEvent } from '../contract/monitoring.ts';
-import type { EnsembleHealth } from '../model/ensemble-health.ts';
+import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.ts';
+import type { HealthEvent } from '../contract.ts';
+import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
 import { isGone, isLeaderless, type EnsembleStatus } from './ensemble-status.ts';
 import { METRIC_NAMES, rounded, type MetricName, type Sample } from './metrics.ts';
 import { SECOND } from './units.ts';

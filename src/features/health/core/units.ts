@@ -1,6 +1,6 @@
 /** Figures with their units, as people read and type them. The signs are the same in every language. */
 
-import { COUNTS, readAmount, SIZES, SPANS, type Units } from '../filter/amounts.ts';
+import { COUNTS, readAmount, SIZES, SPANS, type Units } from '../../../core/filter/amounts.ts';
 
 export const SECOND = 1_000;
 export const MINUTE = 60 * SECOND;

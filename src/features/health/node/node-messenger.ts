@@ -3,10 +3,10 @@
 import { spawn } from 'node:child_process';
 import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
-import type { Messenger } from '../../services/ports.ts';
-import { killChild } from '../processes/windows-command.ts';
-import { RUNTIME_NAME } from '../runtime/crypto-library.ts';
-import { postJson } from './post-json.ts';
+import type { Messenger } from '../../../app/service/ports.ts';
+import { killChild } from '../../../platform/processes/windows-command.ts';
+import { RUNTIME_NAME } from '../../../platform/runtime/crypto-library.ts';
+import { postJson } from '../../../platform/network/post-json.ts';
 
 const POST_TIMEOUT_MS = 10_000;
 const RUN_TIMEOUT_MS = 30_000;

@@ -3,18 +3,18 @@
  * makes nothing but one ephemeral node for each session, so that nothing stays, however this process ends.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import { formatServer } from '../../client/connect-string.ts';
-import type { ServerAddress } from '../../client/transport.ts';
-import { ANYONE, Perms } from '../../model/acl.ts';
-import { CreateMode } from '../../model/create-mode.ts';
-import { AuthFailedError, CancelledError, isAnswer, ZooError } from '../../model/errors.ts';
-import { EventType } from '../../model/watch.ts';
-import { joinPath } from '../../model/zpath.ts';
-import { formatId } from '../../model/zxid.ts';
-import type { ProbeResult } from '../../monitoring/rules/breaches.ts';
-import { throwIfCancelled, withTimeout } from '../../tasks/cancel.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import { ANYONE, Perms } from '../../../core/model/acl.ts';
+import { CreateMode } from '../../../core/model/create-mode.ts';
+import { AuthFailedError, CancelledError, isAnswer, ZooError } from '../../../core/model/errors.ts';
+import { EventType } from '../../../core/model/watch.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import type { ProbeResult } from '../core/rules/breaches.ts';
+import { throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
 import type { MonitorTarget } from './target.ts';
 
 /** The names of the probe's nodes begin so. */

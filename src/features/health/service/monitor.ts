@@ -1,17 +1,17 @@
 /** Monitors one ensemble. In: rounds, from whoever asks the servers anyway. Out: samples, events and alarms. */
 
-import type { Logger } from '../../base/logger.ts';
-import type { ClusterStatus } from '../../contract/cluster.ts';
-import type { AlarmNews, HealthEvent } from '../../contract/monitoring.ts';
-import { deriveEnsembleStatus } from '../../monitoring/ensemble-status.ts';
-import { factsOfRound } from '../../monitoring/health-facts.ts';
-import { Alarms } from '../../monitoring/rules/alarms.ts';
-import type { Evidence } from '../../monitoring/rules/breaches.ts';
-import { WINDOW_MS, type RuleName, type Rules } from '../../monitoring/rules/rules.ts';
-import { listUnmeasuredRules } from '../../monitoring/rules/unmeasured.ts';
-import { figureOf, Sampler } from '../../monitoring/sampler.ts';
-import { createCancel, throwIfCancelled } from '../../tasks/cancel.ts';
-import { hasRestarted } from '../cluster/two-readings.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import type { ClusterStatus } from '../../../app/contract/cluster.ts';
+import type { AlarmNews, HealthEvent } from '../contract.ts';
+import { deriveEnsembleStatus } from '../core/ensemble-status.ts';
+import { factsOfRound } from '../core/health-facts.ts';
+import { Alarms } from '../core/rules/alarms.ts';
+import type { Evidence } from '../core/rules/breaches.ts';
+import { WINDOW_MS, type RuleName, type Rules } from '../core/rules/rules.ts';
+import { listUnmeasuredRules } from '../core/rules/unmeasured.ts';
+import { figureOf, Sampler } from '../core/sampler.ts';
+import { createCancel, throwIfCancelled } from '../../../core/tasks/cancel.ts';
+import { hasRestarted } from '../../../app/service/cluster/two-readings.ts';
 import { withAdminFigures } from './server-details.ts';
 import { SideChecks } from './side-checks.ts';
 import type { MonitorTarget } from './target.ts';

@@ -1,17 +1,17 @@
 /** An open connection with its monitor, its stored figures and rules, and its outbox. Must hold: a disk that fails stops no alarm. */
 
-import type { Clock } from '../../base/clock.ts';
-import type { Logger } from '../../base/logger.ts';
-import { errorMessage } from '../../base/thrown.ts';
-import type { ClusterStatus } from '../../contract/cluster.ts';
-import type { MonitorState } from '../../contract/monitoring.ts';
-import { CancelledError } from '../../model/errors.ts';
-import { formatRules, parseRules, problemText } from '../../monitoring/rules/rules-file.ts';
-import { DEFAULT_RULES, type Rules } from '../../monitoring/rules/rules.ts';
-import { MINUTE, SECOND } from '../../monitoring/units.ts';
-import type { RoundReader } from '../cluster/cluster-service.ts';
-import type { Tell } from '../context.ts';
-import type { MonitoringPorts } from '../ports.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import { errorMessage } from '../../../core/base/thrown.ts';
+import type { ClusterStatus } from '../../../app/contract/cluster.ts';
+import type { MonitorState } from '../contract.ts';
+import { CancelledError } from '../../../core/model/errors.ts';
+import { formatRules, parseRules, problemText } from '../core/rules/rules-file.ts';
+import { DEFAULT_RULES, type Rules } from '../core/rules/rules.ts';
+import { MINUTE, SECOND } from '../core/units.ts';
+import type { RoundReader } from '../../../app/service/cluster/cluster-service.ts';
+import type { Tell } from '../../../app/service/context.ts';
+import type { MonitoringPorts } from '../../../app/service/ports.ts';
 import { Monitor } from './monitor.ts';
 import { messageOf, Outbox, receiversOf } from './outbox.ts';
 import { StoredTimeline } from './stored-timeline.ts';

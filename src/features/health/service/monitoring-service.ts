@@ -1,21 +1,21 @@
 /** Monitors each connection for as long as it is open, by the rounds of the cluster service. */
 
-import type { Event } from '../../base/emitter.ts';
-import type { ClientOptions, ZooKeeper } from '../../client/api.ts';
-import { formatConnectString } from '../../client/connect-string.ts';
-import type { monitoringCommands } from '../../contract/monitoring.ts';
-import { kindOfWork, type TransferJob } from '../../contract/transfer.ts';
-import { UsageError } from '../../model/errors.ts';
-import { parseRules, problemText } from '../../monitoring/rules/rules-file.ts';
-import type { Rules } from '../../monitoring/rules/rules.ts';
-import type { ClusterService } from '../cluster/cluster-service.ts';
-import { clientOptionsOf, type ConnectionsService } from '../connections/connections-service.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import { saslLoginOf } from '../connections/way.ts';
-import type { HandlersOf, ServiceEvent, Tell } from '../context.ts';
-import type { AskServer, Ports } from '../ports.ts';
-import type { ProfilesService } from '../profiles/profiles-service.ts';
-import { askingOf, type Asking } from '../sessions/asking.ts';
+import type { Event } from '../../../core/base/emitter.ts';
+import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
+import { formatConnectString } from '../../../core/client/connect-string.ts';
+import type { monitoringCommands } from '../contract.ts';
+import { kindOfWork, type TransferJob } from '../../../app/contract/jobs.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { parseRules, problemText } from '../core/rules/rules-file.ts';
+import type { Rules } from '../core/rules/rules.ts';
+import type { ClusterService } from '../../../app/service/cluster/cluster-service.ts';
+import { clientOptionsOf, type ConnectionsService } from '../../../app/service/connections/connections-service.ts';
+import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
+import { saslLoginOf } from '../../../app/service/connections/way.ts';
+import type { HandlersOf, ServiceEvent, Tell } from '../../../app/service/context.ts';
+import type { AskServer, Ports } from '../../../app/service/ports.ts';
+import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
+import { askingOf, type Asking } from '../../sessions/service/asking.ts';
 import { MonitoredConnection } from './monitored-connection.ts';
 import { receiversOf, testReceivers } from './outbox.ts';
 import { runCheckup } from './run-checkup.ts';

@@ -1,19 +1,19 @@
 /** Sends alarms to their receivers. Must hold: each gets them in order; one that fails holds up no other; failures are told. */
 
-import type { Clock } from '../../base/clock.ts';
-import { errorMessage } from '../../base/thrown.ts';
-import type { AlarmNews } from '../../contract/monitoring.ts';
-import { formatConfidenceLabel } from '../../model/confidence.ts';
-import { oneLine } from '../../model/visible-text.ts';
-import { findingOf } from '../../monitoring/rules/breaches.ts';
-import type { Rules } from '../../monitoring/rules/rules.ts';
-import { formatValue, MINUTE, SECOND } from '../../monitoring/units.ts';
-import { buildWebhookRequest } from '../../monitoring/webhooks/request.ts';
-import { findDeliveryFailure } from '../../monitoring/webhooks/response.ts';
-import { formatWebhook, getWebhookHost, parseWebhook, type Webhook } from '../../monitoring/webhooks/webhook.ts';
-import { findingText, sourceOf, viewOf } from '../../monitoring/words/wording.ts';
-import { createCancel, pause, withTimeout } from '../../tasks/cancel.ts';
-import type { Messenger } from '../ports.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import { errorMessage } from '../../../core/base/thrown.ts';
+import type { AlarmNews } from '../contract.ts';
+import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
+import { oneLine } from '../../../core/model/visible-text.ts';
+import { findingOf } from '../core/rules/breaches.ts';
+import type { Rules } from '../core/rules/rules.ts';
+import { formatValue, MINUTE, SECOND } from '../core/units.ts';
+import { buildWebhookRequest } from '../core/webhooks/request.ts';
+import { findDeliveryFailure } from '../core/webhooks/response.ts';
+import { formatWebhook, getWebhookHost, parseWebhook, type Webhook } from '../core/webhooks/webhook.ts';
+import { findingText, sourceOf, viewOf } from '../core/messages/wording.ts';
+import { createCancel, pause, withTimeout } from '../../../core/tasks/cancel.ts';
+import type { Messenger } from '../../../app/service/ports.ts';
 
 const AGAIN_AFTER_MS = [5 * SECOND, 30 * SECOND, 2 * MINUTE];
 const WAITING_MAX = 100;

@@ -1,19 +1,19 @@
 /** Looks whether a path rule holds, by the walk of a search. Must hold: bounded in nodes and pace; what was not seen is said. */
 
-import { onCancel, type CancelSignal } from '../../base/signal.ts';
-import { noCounts } from '../../contract/search.ts';
-import { conditionsOf, type Filter } from '../../filter/filter.ts';
-import { CancelledError, isAnswer, UsageError, ZooError } from '../../model/errors.ts';
-import { nodeName } from '../../model/zpath.ts';
-import type { PathResult } from '../../monitoring/rules/breaches.ts';
-import type { PathRule } from '../../monitoring/rules/rules.ts';
-import { formatValue } from '../../monitoring/units.ts';
-import { Control } from '../../transfer/control.ts';
-import { Endpoint } from '../../transfer/endpoint.ts';
-import { absolutePath } from '../../transfer/order.ts';
-import { findNodes } from '../search/find-nodes.ts';
-import { liveGround, type Ground } from '../search/ground.ts';
-import { sessionsOfMachines } from '../search/machines.ts';
+import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
+import { noCounts } from '../../search/contract.ts';
+import { conditionsOf, type Filter } from '../../../core/filter/filter.ts';
+import { CancelledError, isAnswer, UsageError, ZooError } from '../../../core/model/errors.ts';
+import { nodeName } from '../../../core/model/zpath.ts';
+import type { PathResult } from '../core/rules/breaches.ts';
+import type { PathRule } from '../core/rules/rules.ts';
+import { formatValue } from '../core/units.ts';
+import { Control } from '../../../core/transfer/control.ts';
+import { Endpoint } from '../../../core/transfer/endpoint.ts';
+import { absolutePath } from '../../../core/transfer/order.ts';
+import { findNodes } from '../../search/service/find-nodes.ts';
+import { liveGround, type Ground } from '../../search/service/ground.ts';
+import { sessionsOfMachines } from '../../search/service/machines.ts';
 import { PROBE_PREFIX } from './delivery-probe.ts';
 import { isConnected, type MonitorTarget } from './target.ts';
 

@@ -1,15 +1,15 @@
 /** What a server tells beside its round: by a four-letter word, or where that is refused by its AdminServer. Null or NaN: neither did. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { formatServer } from '../../client/connect-string.ts';
-import type { ServerAddress } from '../../client/transport.ts';
-import type { ClusterStatus, ServerStatus } from '../../contract/cluster.ts';
-import { pickFigures, type Values } from '../../monitoring/sampler.ts';
-import { SECOND } from '../../monitoring/units.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import { askAdmin, askWord, refusedBy, type Asking } from '../sessions/asking.ts';
-import { clientPortOf, connectionsOf } from '../sessions/parse-admin.ts';
-import { hasUnreadableConsLine, parseCons, type ClientConnection } from '../sessions/parse-cons.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.ts';
+import { pickFigures, type Values } from '../core/sampler.ts';
+import { SECOND } from '../core/units.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import { askAdmin, askWord, refusedBy, type Asking } from '../../sessions/service/asking.ts';
+import { clientPortOf, connectionsOf } from '../../sessions/service/parse-admin.ts';
+import { hasUnreadableConsLine, parseCons, type ClientConnection } from '../../sessions/service/parse-cons.ts';
 
 const SERVERS_AT_ONCE_MAX = 16;
 

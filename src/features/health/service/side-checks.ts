@@ -3,16 +3,16 @@
  * hold: no round waits for them, none runs twice at once, and nothing is asked without a round.
  */
 
-import type { Logger } from '../../base/logger.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ClusterStatus } from '../../contract/cluster.ts';
-import { CancelledError } from '../../model/errors.ts';
-import { valueOf, type Sample } from '../../monitoring/metrics.ts';
-import type { BusiestClient, ProbeResult } from '../../monitoring/rules/breaches.ts';
-import type { Rules } from '../../monitoring/rules/rules.ts';
-import type { Values } from '../../monitoring/sampler.ts';
-import { MINUTE, SECOND } from '../../monitoring/units.ts';
-import { createCancel, pause } from '../../tasks/cancel.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ClusterStatus } from '../../../app/contract/cluster.ts';
+import { CancelledError } from '../../../core/model/errors.ts';
+import { valueOf, type Sample } from '../core/metrics.ts';
+import type { BusiestClient, ProbeResult } from '../core/rules/breaches.ts';
+import type { Rules } from '../core/rules/rules.ts';
+import type { Values } from '../core/sampler.ts';
+import { MINUTE, SECOND } from '../core/units.ts';
+import { createCancel, pause } from '../../../core/tasks/cancel.ts';
 import { DeliveryProbe } from './delivery-probe.ts';
 import { checkPathRule, type PathCheck } from './path-rules.ts';
 import { askServing, type ServerQuestions } from './server-details.ts';

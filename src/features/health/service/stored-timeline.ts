@@ -4,11 +4,11 @@
  */
 
 import * as v from 'valibot';
-import { HealthEvent } from '../../contract/monitoring.ts';
-import { EVENTS_MAX, RAW_KEPT_MS, THIN_KEPT_MS, Timeline } from '../../monitoring/history/timeline.ts';
-import { METRIC_NAMES, type Sample } from '../../monitoring/metrics.ts';
-import { DAY, SECOND } from '../../monitoring/units.ts';
-import type { LogFolder } from '../ports.ts';
+import { HealthEvent } from '../contract.ts';
+import { EVENTS_MAX, RAW_KEPT_MS, THIN_KEPT_MS, Timeline } from '../core/history/timeline.ts';
+import { METRIC_NAMES, type Sample } from '../core/metrics.ts';
+import { DAY, SECOND } from '../core/units.ts';
+import type { LogFolder } from '../../../app/service/ports.ts';
 
 /** What a crash can cost. A sync for each sample would disturb servers that share this disk. */
 const FLUSH_MS = 30 * SECOND;

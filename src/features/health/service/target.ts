@@ -1,8 +1,8 @@
 /** The ensemble that is monitored, in the app and on the command line alike. */
 
-import type { ZooKeeper } from '../../client/api.ts';
-import type { ServerAddress } from '../../client/transport.ts';
-import type { Asking } from '../sessions/asking.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import type { Asking } from '../../sessions/service/asking.ts';
 
 /** Read anew each time: the session, the servers and the settings may change meanwhile. */
 export interface MonitorTarget {

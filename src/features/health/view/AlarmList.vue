@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** The alarms: what, since when, why it matters, what to do; and under them what is about to become one. */
 import { computed } from 'vue';
-import type { Alarm, MonitorState } from '../../../contract/monitoring.ts';
-import { hasRecovered } from '../../../monitoring/ensemble-status.ts';
-import type { RuleName } from '../../../monitoring/rules/rules.ts';
-import { HOUR } from '../../../monitoring/units.ts';
-import { wordFinding } from '../../i18n/monitoring-text.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useHealthStore } from '../../stores/health.ts';
-import { useMonitoringStore } from '../../stores/monitoring.ts';
-import { useToastsStore } from '../../stores/toasts.ts';
-import FindingRow from '../view/FindingRow.vue';
+import type { Alarm, MonitorState } from '../contract.ts';
+import { hasRecovered } from '../core/ensemble-status.ts';
+import type { RuleName } from '../core/rules/rules.ts';
+import { HOUR } from '../core/units.ts';
+import { wordFinding } from './monitoring-text.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useHealthStore } from './status-store.ts';
+import { useMonitoringStore } from './store.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import FindingAdvice from './FindingAdvice.vue';
 
 const { state, servers } = defineProps<{ state: MonitorState; servers: readonly string[] }>();

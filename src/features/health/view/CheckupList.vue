@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** The check-up: run by a click; what is wrong and risky with its repair, and folded what is fine or not known. */
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
-import type { Checkup, HealthFinding } from '../../../contract/monitoring.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { pointText, reportText, type ReportWords } from '../../../monitoring/words/wording.ts';
-import { wordConfidence, wordFinding } from '../../i18n/monitoring-text.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf, isCancelled } from '../../stores/backend.ts';
-import { useMonitoringStore } from '../../stores/monitoring.ts';
-import Button from '../base/Button.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import FindingRow from '../view/FindingRow.vue';
+import type { Checkup, HealthFinding } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { pointText, reportText, type ReportWords } from '../core/messages/wording.ts';
+import { wordConfidence, wordFinding } from './monitoring-text.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { useMonitoringStore } from './store.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import FindingAdvice from './FindingAdvice.vue';
 import { saveText } from './save-files.ts';
 

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** What to do about a finding, with the view that shows it and Apache's word on it. */
 import { computed } from 'vue';
-import type { HealthFinding } from '../../../contract/monitoring.ts';
-import { findSource, viewOf } from '../../../monitoring/words/wording.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
+import type { HealthFinding } from '../contract.ts';
+import { findSource, viewOf } from '../core/messages/wording.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
 const { connectionId, finding, point } = defineProps<{
   connectionId: string;

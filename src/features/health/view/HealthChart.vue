@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** All figures of all servers on one time, under who led and what happened. Pointing reads every row at once; dragging zooms. */
 import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
-import type { HealthSpan } from '../../../contract/monitoring.ts';
-import { THIN_STEP_MS } from '../../../monitoring/history/timeline.ts';
-import { METRICS } from '../../../monitoring/metrics.ts';
-import type { Rules } from '../../../monitoring/rules/rules.ts';
-import { DAY, formatValue, MINUTE } from '../../../monitoring/units.ts';
-import { shortName } from '../../i18n/monitoring-text.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
+import type { HealthSpan } from '../contract.ts';
+import { THIN_STEP_MS } from '../core/history/timeline.ts';
+import { METRICS } from '../core/metrics.ts';
+import type { Rules } from '../core/rules/rules.ts';
+import { DAY, formatValue, MINUTE } from '../core/units.ts';
+import { shortName } from './monitoring-text.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
 import {
   figuresAt,
   LAYOUT,

@@ -1,26 +1,26 @@
 <script setup lang="ts">
 /** The rules of one connection: limits, path rules and the probe, who is told; and the same as files for other tools. */
 import { computed, reactive, ref, shallowRef, watch } from 'vue';
-import type { ConnectionState } from '../../../contract/connections.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { grafanaDashboard } from '../../../monitoring/exports/grafana-dashboard.ts';
-import { prometheusRules } from '../../../monitoring/exports/prometheus-rules.ts';
-import { formatRules, parseRulesFile, RULES_BYTES_MAX } from '../../../monitoring/rules/rules-file.ts';
-import { DEFAULT_RULES, type RuleName, type Rules } from '../../../monitoring/rules/rules.ts';
-import { readValue, type Unit } from '../../../monitoring/units.ts';
-import { wordProblem } from '../../i18n/monitoring-text.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useClusterStore } from '../../stores/cluster.ts';
-import { notificationPermission, useMonitoringStore } from '../../stores/monitoring.ts';
-import Button from '../base/Button.vue';
-import Checkbox from '../base/Checkbox.vue';
-import Dialog from '../base/Dialog.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import Menu from '../base/Menu.vue';
-import Switch from '../base/Switch.vue';
-import TextField from '../base/TextField.vue';
-import { pickFile } from '../node/files.ts';
+import type { ConnectionState } from '../../../app/contract/connections.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { grafanaDashboard } from '../core/exports/grafana-dashboard.ts';
+import { prometheusRules } from '../core/exports/prometheus-rules.ts';
+import { formatRules, parseRulesFile, RULES_BYTES_MAX } from '../core/rules/rules-file.ts';
+import { DEFAULT_RULES, type RuleName, type Rules } from '../core/rules/rules.ts';
+import { readValue, type Unit } from '../core/units.ts';
+import { wordProblem } from './monitoring-text.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useClusterStore } from '../../../app/view/stores/cluster.ts';
+import { notificationPermission, useMonitoringStore } from './store.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import Checkbox from '../../../app/view/components/base/Checkbox.vue';
+import Dialog from '../../../app/view/components/base/Dialog.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import Menu from '../../../app/view/components/base/Menu.vue';
+import Switch from '../../../app/view/components/base/Switch.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
+import { pickFile } from '../../../app/view/components/node/files.ts';
 import { formOf, readForm } from './rules-form.ts';
 import { saveText } from './save-files.ts';
 

@@ -1,9 +1,9 @@
 /** From a span of figures to what is drawn. Pure. Must hold: a gap in the readings is never bridged. */
 
-import type { HealthSpan } from '../../../contract/monitoring.ts';
-import { METRIC_NAMES, METRICS, overallOf, type MetricName } from '../../../monitoring/metrics.ts';
-import { RULE_NAMES, RULES, type Rules } from '../../../monitoring/rules/rules.ts';
-import { DAY, HOUR, MINUTE, SECOND } from '../../../monitoring/units.ts';
+import type { HealthSpan } from '../contract.ts';
+import { METRIC_NAMES, METRICS, overallOf, type MetricName } from '../core/metrics.ts';
+import { RULE_NAMES, RULES, type Rules } from '../core/rules/rules.ts';
+import { DAY, HOUR, MINUTE, SECOND } from '../core/units.ts';
 
 /** px */
 export const LAYOUT = { label: 128, value: 106, head: 54, row: 50, axis: 22 } as const;

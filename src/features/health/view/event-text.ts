@@ -1,9 +1,9 @@
 /** An event in a few words. */
 
-import type { HealthEvent } from '../../../contract/monitoring.ts';
-import { formatValue } from '../../../monitoring/units.ts';
-import { shortName, wordConfidence, wordFinding } from '../../i18n/monitoring-text.ts';
-import { useText } from '../../i18n/use-text.ts';
+import type { HealthEvent } from '../contract.ts';
+import { formatValue } from '../core/units.ts';
+import { shortName, wordConfidence, wordFinding } from './monitoring-text.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
 
 /** @param servers all of the ensemble */
 export function eventText(event: HealthEvent, servers: readonly string[]): string {

@@ -1,10 +1,10 @@
 /** Findings, events and problems of rules in the language in force. */
 
-import type { Confidence } from '../../model/confidence.ts';
-import { isAddress, splitAddress } from '../../model/server-names.ts';
-import type { RulesProblem } from '../../monitoring/rules/rules-file.ts';
-import { paramsOf, type FindingText } from '../../monitoring/words/wording.ts';
-import { useText } from './use-text.ts';
+import type { Confidence } from '../../../core/model/confidence.ts';
+import { isAddress, splitAddress } from '../../../core/model/server-names.ts';
+import type { RulesProblem } from '../core/rules/rules-file.ts';
+import { paramsOf, type FindingText } from '../core/messages/wording.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
 
 const { t, any } = useText();
 

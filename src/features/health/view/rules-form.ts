@@ -1,9 +1,9 @@
 /** Rules as the fields of their dialog, and back. Pure. */
 
-import { pathProblem } from '../../../model/zpath.ts';
-import { parseRules, type RulesProblem } from '../../../monitoring/rules/rules-file.ts';
-import { RULE_NAMES, RULES, type RuleName, type Rules } from '../../../monitoring/rules/rules.ts';
-import { readValue, writeValue, type Unit } from '../../../monitoring/units.ts';
+import { pathProblem } from '../../../core/model/zpath.ts';
+import { parseRules, type RulesProblem } from '../core/rules/rules-file.ts';
+import { RULE_NAMES, RULES, type RuleName, type Rules } from '../core/rules/rules.ts';
+import { readValue, writeValue, type Unit } from '../core/units.ts';
 
 export interface RulesForm {
   settings: { readonly name: RuleName; readonly unit: Unit | null; on: boolean; limit: string; duration: string }[];

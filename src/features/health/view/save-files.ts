@@ -1,6 +1,6 @@
 /** Hands text and the chart over as files. */
 
-import { saveAsFile } from '../node/files.ts';
+import { saveAsFile } from '../../../app/view/components/node/files.ts';
 
 const PAINT = [
   'fill',

@@ -2,26 +2,26 @@
 
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import type { Lab } from '../../contract/local-ensemble.ts';
-import type { Alarm } from '../../contract/monitoring.ts';
-import type { EnsembleHealth } from '../../model/ensemble-health.ts';
+import type { Lab } from '../../local-ensemble/contract.ts';
+import type { Alarm } from '../contract.ts';
+import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
 import {
   deriveEnsembleStatus,
   hasRecovered,
   rateTone,
   type EnsembleStatus,
   type ServerState,
-} from '../../monitoring/ensemble-status.ts';
-import { useAppStore } from './app.ts';
-import { useClusterStore } from './cluster.ts';
-import { useConnectionsStore } from './connections.ts';
-import { factsOfLab, factsOfRound } from '../../monitoring/health-facts.ts';
-import { useLocalEnsemblesStore } from './local-ensembles.ts';
-import { useMonitoringStore } from './monitoring.ts';
+} from '../core/ensemble-status.ts';
+import { useAppStore } from '../../../app/view/stores/app.ts';
+import { useClusterStore } from '../../../app/view/stores/cluster.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { factsOfLab, factsOfRound } from '../core/health-facts.ts';
+import { useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
+import { useMonitoringStore } from './store.ts';
 
-export type { EnsembleHealth, Verdict } from '../../model/ensemble-health.ts';
+export type { EnsembleHealth, Verdict } from '../../../core/model/ensemble-health.ts';
 
-export type { ServerState } from '../../monitoring/ensemble-status.ts';
+export type { ServerState } from '../core/ensemble-status.ts';
 
 export interface HealthView extends EnsembleStatus {
   /** The firing alarms, without those whose servers have already recovered. */

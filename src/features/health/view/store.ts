@@ -2,16 +2,16 @@
 
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
-import type { EventPayload } from '../../contract/contract.ts';
-import type { Checkup, HealthSpan, MonitorState } from '../../contract/monitoring.ts';
-import { harmless } from '../../model/visible-text.ts';
-import { wordConfidence, wordFinding } from '../i18n/monitoring-text.ts';
-import { useText } from '../i18n/use-text.ts';
-import { activateWindow } from './activate-window.ts';
-import { backend } from './backend.ts';
-import { useConnectionsStore } from './connections.ts';
-import { useToastsStore } from './toasts.ts';
-import { useWorkbenchStore } from './workbench.ts';
+import type { EventPayload } from '../../../app/contract/contract.ts';
+import type { Checkup, HealthSpan, MonitorState } from '../contract.ts';
+import { harmless } from '../../../core/model/visible-text.ts';
+import { wordConfidence, wordFinding } from './monitoring-text.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { activateWindow } from '../../../app/view/stores/activate-window.ts';
+import { backend } from '../../../app/view/stores/backend.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
 /** A page that is served without TLS to another machine has none. */
 export const notificationPermission = (): NotificationPermission =>

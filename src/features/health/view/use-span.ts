@@ -1,13 +1,13 @@
 /** The span of time that is looked at, read anew with each reading while it is on screen. */
 
 import { ref, shallowRef, watch } from 'vue';
-import type { HealthSpan } from '../../../contract/monitoring.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { THIN_KEPT_MS } from '../../../monitoring/history/timeline.ts';
-import { DAY, HOUR, SECOND } from '../../../monitoring/units.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useMonitoringStore } from '../../stores/monitoring.ts';
-import { useOnScreen } from '../base/use-on-screen.ts';
+import type { HealthSpan } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { THIN_KEPT_MS } from '../core/history/timeline.ts';
+import { DAY, HOUR, SECOND } from '../core/units.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useMonitoringStore } from './store.ts';
+import { useOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
 
 export const SPANS = { hour: HOUR, hours: 6 * HOUR, day: DAY, week: 7 * DAY, month: THIN_KEPT_MS };
 /** About one for every two pixels. */

@@ -1,8 +1,8 @@
 /** What `zooscope lab` was asked for, and how it is written on the command line. */
 
 import { Argument, Option, type Command } from 'commander';
-import { LAB_ENGINES, type EngineName } from '../../../contract/local-ensemble.ts';
-import { FORMS } from '../../../lab/script/forms.ts';
+import { LAB_ENGINES, type EngineName } from '../../local-ensemble/contract.ts';
+import { FORMS } from '../core/script/forms.ts';
 
 interface LabOptions {
   readonly engine?: EngineName;

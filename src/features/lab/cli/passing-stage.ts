@@ -3,24 +3,24 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Logger } from '../../../base/logger.ts';
-import { fourLetterWord } from '../../../client/four-letter.ts';
-import { connectZooKeeper } from '../../../client/connect-zookeeper.ts';
-import type { ScriptShape } from '../../../lab/script/shape.ts';
-import { programStarter } from '../../../platform/lab/programs.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import { fourLetterWord } from '../../../core/client/four-letter.ts';
+import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
+import type { ScriptShape } from '../core/script/shape.ts';
+import { programStarter } from '../node/programs.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { nodeTransport } from '../../../platform/network/node-transport.ts';
 import { changeTextFile } from '../../../platform/files/text-files.ts';
-import { EnsembleRun } from '../../../services/local-ensemble/ensemble-run.ts';
-import { Stage } from '../../../services/lab/stage.ts';
-import type { AskServer } from '../../../services/ports.ts';
-import type { AppFiles } from '../../app-files.ts';
-import { createAppGuard } from '../../local-ensemble/app-guard.ts';
-import { guardOf } from '../../local-ensemble/guard-command.ts';
-import { localServers } from '../../local-ensemble/local-servers.ts';
-import { placesOf } from '../../local-ensemble/places.ts';
-import { stageMachine } from '../../local-ensemble/stage-machine.ts';
+import { EnsembleRun } from '../../local-ensemble/service/ensemble-run.ts';
+import { Stage } from '../service/stage.ts';
+import type { AskServer } from '../../../app/service/ports.ts';
+import type { AppFiles } from '../../../app/node/app-files.ts';
+import { createAppGuard } from '../../local-ensemble/node/app-guard.ts';
+import { guardOf } from '../../local-ensemble/node/guard-command.ts';
+import { localServers } from '../../local-ensemble/node/local-servers.ts';
+import { placesOf } from '../../local-ensemble/node/places.ts';
+import { stageMachine } from '../node/stage-machine.ts';
 
 export interface PassingStage extends ScriptShape {
   readonly files: AppFiles;

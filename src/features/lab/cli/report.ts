@@ -1,6 +1,6 @@
 /** The report of a run: for people, and as JUnit XML. As JSON it is this record. */
 
-import type { StepResult } from '../../../services/lab/run-script.ts';
+import type { StepResult } from '../service/run-script.ts';
 
 export interface LabReport {
   readonly version: 1;

@@ -1,9 +1,9 @@
 /** What happened in a run: all of it, and the part that explains a failure. */
 
-import { marksOf } from '../../../lab/lanes/marks.ts';
-import { en } from '../../../lab/words/en.ts';
-import { Narrator } from '../../../lab/words/narrator.ts';
-import type { LabEvent } from '../../../model/server-events.ts';
+import { marksOf } from '../core/timeline/marks.ts';
+import { en } from '../core/narration/en.ts';
+import { Narrator } from '../core/narration/narrator.ts';
+import type { LabEvent } from '../../../core/model/server-events.ts';
 import type { LabReport } from './report.ts';
 
 const LAST_LINES = 40;

@@ -3,7 +3,7 @@
  * works at once, whatever is broken.
  */
 
-import type { LabEvent } from '../model/server-events.ts';
+import type { LabEvent } from '../../../core/model/server-events.ts';
 import { leaderOf, reachesQuorum, type Standing } from './standing.ts';
 
 interface WithClients extends Standing {

@@ -1,6 +1,6 @@
 /** What roles and cut lines mean together: a server that is cut off goes on calling itself what it was for a while. */
 
-import { counterOf, epochOf } from '../model/zxid.ts';
+import { counterOf, epochOf } from '../../../core/model/zxid.ts';
 
 interface Server {
   readonly id: number;

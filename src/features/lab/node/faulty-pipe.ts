@@ -4,8 +4,8 @@
  */
 
 import type { Socket } from 'node:net';
-import { below, type Random } from '../../base/random.ts';
-import type { LineFault } from '../../services/lab/stage-ports.ts';
+import { below, type Random } from '../../../core/base/random.ts';
+import type { LineFault } from '../service/stage-ports.ts';
 
 const HELD_BYTES_MAX = 4 * 1024 * 1024;
 /** Linux's least time before a lost segment is sent again; it doubles with each further loss. */

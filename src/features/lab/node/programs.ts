@@ -3,9 +3,9 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { UsageError } from '../../model/errors.ts';
-import type { Program, StartProgram } from '../../services/lab/stage-ports.ts';
-import { killChild, planSpawn } from '../processes/windows-command.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import type { Program, StartProgram } from '../service/stage-ports.ts';
+import { killChild, planSpawn } from '../../../platform/processes/windows-command.ts';
 
 const SIGNALS = { kill: ['SIGKILL'], stop: ['SIGTERM', 'SIGCONT'], pause: ['SIGSTOP'], resume: ['SIGCONT'] } as const;
 const ON_WINDOWS = process.platform === 'win32';

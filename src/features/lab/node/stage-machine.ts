@@ -2,14 +2,14 @@
 
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorMessage } from '../../base/thrown.ts';
-import { fineClock } from '../../platform/lab/fine-time.ts';
-import { NodeStageNetwork } from '../../platform/lab/stage-network.ts';
-import { pathsOf, propertyValue, serverLine } from '../../platform/local-ensemble/layout.ts';
-import { freePorts } from '../../platform/local-ensemble/ports.ts';
-import { changeTextFile, readTextFile } from '../../platform/files/text-files.ts';
-import type { StageMachine } from '../../services/lab/stage-ports.ts';
-import { failed, placesOf, type Place } from './places.ts';
+import { errorMessage } from '../../../core/base/thrown.ts';
+import { fineClock } from '../../../platform/runtime/fine-time.ts';
+import { NodeStageNetwork } from './stage-network.ts';
+import { pathsOf, propertyValue, serverLine } from '../../local-ensemble/node/layout.ts';
+import { freePorts } from '../../local-ensemble/node/ports.ts';
+import { changeTextFile, readTextFile } from '../../../platform/files/text-files.ts';
+import type { StageMachine } from '../service/stage-ports.ts';
+import { failed, placesOf, type Place } from '../../local-ensemble/node/places.ts';
 
 /** Keys that two servers of one machine cannot share. */
 const OWN_LINES = /^[ \t]*(dataDir|dataLogDir|clientPort|secureClientPort|peerType)[ \t=:].*\r?\n?/gm;

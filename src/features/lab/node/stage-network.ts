@@ -5,11 +5,11 @@
 
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import { concatBytes } from '../../base/bytes.ts';
-import { seededRandom } from '../../base/random.ts';
-import type { ForwardedPort, Route, StageNetwork, StagePort } from '../../services/lab/stage-ports.ts';
-import { LOOPBACK } from '../local-ensemble/layout.ts';
-import { listenExclusively } from '../network/listen-exclusively.ts';
+import { concatBytes } from '../../../core/base/bytes.ts';
+import { seededRandom } from '../../../core/base/random.ts';
+import type { ForwardedPort, Route, StageNetwork, StagePort } from '../service/stage-ports.ts';
+import { LOOPBACK } from '../../local-ensemble/node/layout.ts';
+import { listenExclusively } from '../../../platform/network/listen-exclusively.ts';
 import { faultyPipe } from './faulty-pipe.ts';
 import { socksReply, socksRequest } from './socks.ts';
 

@@ -1,6 +1,6 @@
 /** The faults of the lines between servers and clients. A party is a server's number as text, or a name. */
 
-import type { StageLine } from '../../contract/stage.ts';
+import type { StageLine } from '../contract.ts';
 import type { LineFault } from './stage-ports.ts';
 
 export const WHOLE: LineFault = { cut: false, delayMs: 0, lossPercent: 0 };

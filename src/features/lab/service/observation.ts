@@ -1,13 +1,13 @@
 /** What is known of the servers on a stage: their events where they give them, and what they answer to `srvr` and `cons`. */
 
-import type { LabServer } from '../../contract/local-ensemble.ts';
-import type { StageServer } from '../../contract/stage.ts';
-import { isTurn, keptEvents } from '../../lab/lanes/kept-events.ts';
-import { ZooError } from '../../model/errors.ts';
-import type { LabEvent, OutsideEvent } from '../../model/server-events.ts';
-import { epochOf } from '../../model/zxid.ts';
-import { parseSrvr } from '../cluster/parse-srvr.ts';
-import type { AskServer } from '../ports.ts';
+import type { LabServer } from '../../local-ensemble/contract.ts';
+import type { StageServer } from '../contract.ts';
+import { isTurn, keptEvents } from '../core/timeline/kept-events.ts';
+import { ZooError } from '../../../core/model/errors.ts';
+import type { LabEvent, OutsideEvent } from '../../../core/model/server-events.ts';
+import { epochOf } from '../../../core/model/zxid.ts';
+import { parseSrvr } from '../../../app/service/cluster/parse-srvr.ts';
+import type { AskServer } from '../../../app/service/ports.ts';
 import type { Lines } from './lines.ts';
 
 type Seen = Pick<StageServer, 'role' | 'epoch' | 'zxid' | 'sessions'>;

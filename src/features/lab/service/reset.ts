@@ -1,11 +1,11 @@
 /** A stage as it was before anybody broke it, and the place of the walkthroughs in its tree. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { encodeUtf8 } from '../../base/text.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import { WALKTHROUGH_ROOT } from '../../lab/walkthroughs/walkthrough.ts';
-import { ConnectionLostError } from '../../model/errors.ts';
-import { joinPath } from '../../model/zpath.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { WALKTHROUGH_ROOT } from '../core/walkthroughs/walkthrough.ts';
+import { ConnectionLostError } from '../../../core/model/errors.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
 import { unlessMissing, valueText } from './stage-client.ts';
 import { stepFailed, type Stage } from './stage.ts';
 

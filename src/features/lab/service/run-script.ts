@@ -1,10 +1,10 @@
 /** Runs the steps of a script on a stage, one after the other, up to the first that fails. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { HEAD_FORMS, type FormName, type Step } from '../../lab/script/forms.ts';
-import { badScript } from '../../lab/script/parse.ts';
-import { CancelledError, ZooError } from '../../model/errors.ts';
-import { pause, throwIfCancelled } from '../../tasks/cancel.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { HEAD_FORMS, type FormName, type Step } from '../core/script/forms.ts';
+import { badScript } from '../core/script/parse.ts';
+import { CancelledError, ZooError } from '../../../core/model/errors.ts';
+import { pause, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import type { Stage } from './stage.ts';
 import { ACTOR_STEPS } from './steps/actors.ts';
 import { EXPECT_STEPS } from './steps/expectations.ts';

@@ -1,16 +1,16 @@
 /** A client of the lab's own: it does what a script says, and says every answer, watch event and change of its session. */
 
-import type { Random } from '../../base/random.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
-import type { Watcher, ZooKeeper } from '../../client/api.ts';
-import type { Step } from '../../lab/script/forms.ts';
-import { CreateMode } from '../../model/create-mode.ts';
-import { KeeperError, UsageError, ZooError } from '../../model/errors.ts';
-import { AddWatchMode, eventName } from '../../model/watch.ts';
-import { joinPath } from '../../model/zpath.ts';
-import { takeLock } from '../../recipes/client/lock.ts';
-import type { Held } from '../../recipes/client/place.ts';
+import type { Random } from '../../../core/base/random.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import type { Watcher, ZooKeeper } from '../../../core/client/api.ts';
+import type { Step } from '../core/script/forms.ts';
+import { CreateMode } from '../../../core/model/create-mode.ts';
+import { KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
+import { AddWatchMode, eventName } from '../../../core/model/watch.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
+import { takeLock } from '../../../core/recipes/client/lock.ts';
+import type { Held } from '../../../core/recipes/client/place.ts';
 
 /** A node's value as scripts compare it. */
 export const valueText = (data: Uint8Array | null): string => (data === null ? '' : decodeUtf8(data));

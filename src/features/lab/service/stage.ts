@@ -3,18 +3,18 @@
  * programs of scripts. It holds them; `run-script.ts` says what is done with them.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import type { EngineName } from '../../contract/local-ensemble.ts';
-import type { StageServer, StageState } from '../../contract/stage.ts';
-import { guestOf, ROLE_WORDS } from '../../lab/script/forms.ts';
-import { leaderOf } from '../../lab/standing.ts';
-import { WALKTHROUGH_GUEST } from '../../lab/walkthroughs/walkthrough.ts';
-import { UsageError } from '../../model/errors.ts';
-import { pause, throwIfCancelled, withTimeout, createCancel } from '../../tasks/cancel.ts';
-import type { AskServer } from '../ports.ts';
-import { localClient, type ClientParts } from '../local-ensemble/first-write.ts';
-import type { EnsembleRun } from '../local-ensemble/ensemble-run.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import type { EngineName } from '../../local-ensemble/contract.ts';
+import type { StageServer, StageState } from '../contract.ts';
+import { guestOf, ROLE_WORDS } from '../core/script/forms.ts';
+import { leaderOf } from '../core/standing.ts';
+import { WALKTHROUGH_GUEST } from '../core/walkthroughs/walkthrough.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { pause, throwIfCancelled, withTimeout, createCancel } from '../../../core/tasks/cancel.ts';
+import type { AskServer } from '../../../app/service/ports.ts';
+import { localClient, type ClientParts } from '../../local-ensemble/service/first-write.ts';
+import type { EnsembleRun } from '../../local-ensemble/service/ensemble-run.ts';
 import { Lines } from './lines.ts';
 import { Observation } from './observation.ts';
 import type { StageClient } from './stage-client.ts';

@@ -3,14 +3,14 @@
  * Must hold: one thing at a time is done to a stage; no server is left behind a proxy that is gone.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { CommandName } from '../../contract/contract.ts';
-import { HEAD_FORMS, type Step } from '../../lab/script/forms.ts';
-import { parseScript } from '../../lab/script/parse.ts';
-import { WALKTHROUGH_GUEST } from '../../lab/walkthroughs/walkthrough.ts';
-import { createCancel } from '../../tasks/cancel.ts';
-import type { HandlersOf } from '../context.ts';
-import type { LocalServerStart } from '../ports.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { CommandName } from '../../../app/contract/contract.ts';
+import { HEAD_FORMS, type Step } from '../core/script/forms.ts';
+import { parseScript } from '../core/script/parse.ts';
+import { WALKTHROUGH_GUEST } from '../core/walkthroughs/walkthrough.ts';
+import { createCancel } from '../../../core/tasks/cancel.ts';
+import type { HandlersOf } from '../../../app/service/context.ts';
+import type { LocalServerStart } from '../../../app/service/ports.ts';
 import { resetStage } from './reset.ts';
 import { runScript } from './run-script.ts';
 import { Stage, stepFailed, type StageParts } from './stage.ts';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Words of the lab, each with what it means. */
 import { computed } from 'vue';
-import type { Term } from '../../../lab/walkthroughs/walkthrough.ts';
-import { useText } from '../../i18n/use-text.ts';
+import type { Term } from '../core/walkthroughs/walkthrough.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
 
 const { terms } = defineProps<{ terms: readonly Term[] }>();
 const { t } = useText();

@@ -2,16 +2,16 @@
 /** The lab of the local ensemble that a connection leads to. */
 import { Scale } from '@lucide/vue';
 import { computed, watch } from 'vue';
-import { WALKTHROUGH_ROOT } from '../../../lab/walkthroughs/walkthrough.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { useOverviewStore } from '../../stores/overview.ts';
-import { useStageStore } from '../../stores/stage.ts';
-import { useTreeStore } from '../../stores/tree.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
-import { mayPractise } from '../practice/may-practise.ts';
+import { WALKTHROUGH_ROOT } from '../core/walkthroughs/walkthrough.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useOverviewStore } from '../../overview/view/store.ts';
+import { useStageStore } from './store.ts';
+import { useTreeStore } from '../../../app/view/stores/tree.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import { mayPractise } from '../../playground/view/may-practise.ts';
 import { labOf } from './lab-of.ts';
 import StagePage from './StagePage.vue';
 

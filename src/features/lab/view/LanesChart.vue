@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Draws placed marks, and keeps the chosen one, or the newest, in sight. */
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue';
-import type { StageServer } from '../../../contract/stage.ts';
-import { isServerLane, type Layout, type Placed } from '../../../lab/lanes/layout.ts';
-import { OTHER_CLIENTS, type Mark } from '../../../lab/lanes/marks.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
+import type { StageServer } from '../contract.ts';
+import { isServerLane, type Layout, type Placed } from '../core/timeline/layout.ts';
+import { OTHER_CLIENTS, type Mark } from '../core/timeline/marks.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
 import { roleText } from './role-text.ts';
 
 const TOP = 32;

@@ -2,26 +2,26 @@
 /** The lanes with their controls, and the same in sentences. Pausing holds the picture, not the servers. */
 import { ChevronLeft, ChevronRight, Pause, Play } from '@lucide/vue';
 import { computed, onBeforeMount, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
-import type { StageServer } from '../../../contract/stage.ts';
-import { writeRecording, type Recording } from '../../../lab/lanes/events-file.ts';
-import { gistOf, gistOfStep } from '../../../lab/lanes/gist.ts';
-import { laneOrder, layOut } from '../../../lab/lanes/layout.ts';
-import { isOthersRead, marksOf, type Mark } from '../../../lab/lanes/marks.ts';
-import { serversAfter } from '../../../lab/lanes/past.ts';
-import { en } from '../../../lab/words/en.ts';
-import { Narrator } from '../../../lab/words/narrator.ts';
-import { zhCn } from '../../../lab/words/zh-cn.ts';
-import type { LabEvent } from '../../../model/server-events.ts';
-import { harmless } from '../../../model/visible-text.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import type { StageShown } from '../../stores/stage.ts';
-import Badge from '../base/Badge.vue';
-import Button from '../base/Button.vue';
-import Checkbox from '../base/Checkbox.vue';
-import IconButton from '../base/IconButton.vue';
-import Menu from '../base/Menu.vue';
-import { saveAsFile } from '../node/files.ts';
+import type { StageServer } from '../contract.ts';
+import { writeRecording, type Recording } from '../core/timeline/events-file.ts';
+import { gistOf, gistOfStep } from '../core/timeline/gist.ts';
+import { laneOrder, layOut } from '../core/timeline/layout.ts';
+import { isOthersRead, marksOf, type Mark } from '../core/timeline/marks.ts';
+import { serversAfter } from '../core/timeline/past.ts';
+import { en } from '../core/narration/en.ts';
+import { Narrator } from '../core/narration/narrator.ts';
+import { zhCn } from '../core/narration/zh-cn.ts';
+import type { LabEvent } from '../../../core/model/server-events.ts';
+import { harmless } from '../../../core/model/visible-text.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import type { StageShown } from './store.ts';
+import Badge from '../../../app/view/components/base/Badge.vue';
+import Button from '../../../app/view/components/base/Button.vue';
+import Checkbox from '../../../app/view/components/base/Checkbox.vue';
+import IconButton from '../../../app/view/components/base/IconButton.vue';
+import Menu from '../../../app/view/components/base/Menu.vue';
+import { saveAsFile } from '../../../app/view/components/node/files.ts';
 import LanesChart from './LanesChart.vue';
 
 /** Marks on each side of the chosen one, and sentences. */

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The lanes of a file, in the place of the stage. */
 import { computed } from 'vue';
-import type { ReadRecording } from '../../../lab/lanes/events-file.ts';
-import { useText } from '../../i18n/use-text.ts';
-import Button from '../base/Button.vue';
-import ViewPage from '../view/ViewPage.vue';
+import type { ReadRecording } from '../core/timeline/events-file.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import LanesSection from './LanesSection.vue';
 
 const { saved } = defineProps<{ saved: ReadRecording & { readonly name: string } }>();

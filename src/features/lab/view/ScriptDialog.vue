@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** What was done by hand as a script, to be changed, run and kept. */
-import { FORMS } from '../../../lab/script/forms.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useStageStore } from '../../stores/stage.ts';
-import Button from '../base/Button.vue';
-import Dialog from '../base/Dialog.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import TextField from '../base/TextField.vue';
-import { pickFile, saveAsFile } from '../node/files.ts';
+import { FORMS } from '../core/script/forms.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useStageStore } from './store.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import Dialog from '../../../app/view/components/base/Dialog.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
+import { pickFile, saveAsFile } from '../../../app/view/components/node/files.ts';
 
 const { labId } = defineProps<{ labId: string }>();
 const open = defineModel<boolean>('open', { required: true });

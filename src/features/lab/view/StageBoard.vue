@@ -2,17 +2,17 @@
 /** The servers as cards with their switches, the lines between them, and their clients. Every switch is a line of a script. */
 import { Scissors } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import type { StageServer, StageState } from '../../../contract/stage.ts';
-import { loggedBy } from '../../../lab/lanes/past.ts';
-import { awaitsFirstWrite, behindBy, isCutOff } from '../../../lab/standing.ts';
-import type { LabEvent } from '../../../model/server-events.ts';
-import { counterOf, epochOf, formatId } from '../../../model/zxid.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useAppStore } from '../../stores/app.ts';
-import Button from '../base/Button.vue';
-import ConfirmDialog from '../base/ConfirmDialog.vue';
-import Menu from '../base/Menu.vue';
-import type { MenuItem } from '../base/menu-item.ts';
+import type { StageServer, StageState } from '../contract.ts';
+import { loggedBy } from '../core/timeline/past.ts';
+import { awaitsFirstWrite, behindBy, isCutOff } from '../core/standing.ts';
+import type { LabEvent } from '../../../core/model/server-events.ts';
+import { counterOf, epochOf, formatId } from '../../../core/model/zxid.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useAppStore } from '../../../app/view/stores/app.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import ConfirmDialog from '../../../app/view/components/base/ConfirmDialog.vue';
+import Menu from '../../../app/view/components/base/Menu.vue';
+import type { MenuItem } from '../../../app/view/components/base/menu-item.ts';
 import { roleText } from './role-text.ts';
 
 const LEVEL = 26;

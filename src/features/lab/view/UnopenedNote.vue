@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Why a file is not shown as lanes. It stands by the button that chose the file, and comes into sight. */
 import { onMounted, useTemplateRef, watch } from 'vue';
-import type { Failure } from '../../../contract/shapes.ts';
-import { useText } from '../../i18n/use-text.ts';
-import ErrorNote from '../base/ErrorNote.vue';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 
 const { failure } = defineProps<{ failure: Failure }>();
 const { t } = useText();

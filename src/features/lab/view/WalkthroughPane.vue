@@ -7,12 +7,12 @@ import {
   WALKTHROUGH_VOTERS,
   withServers,
   type WalkthroughStep,
-} from '../../../lab/walkthroughs/walkthrough.ts';
-import { WALKTHROUGHS } from '../../../lab/walkthroughs/walkthroughs.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useStageStore } from '../../stores/stage.ts';
-import Button from '../base/Button.vue';
-import Spinner from '../base/Spinner.vue';
+} from '../core/walkthroughs/walkthrough.ts';
+import { WALKTHROUGHS } from '../core/walkthroughs/walkthroughs.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useStageStore } from './store.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import Spinner from '../../../app/view/components/base/Spinner.vue';
 import LabTerms from './LabTerms.vue';
 
 const { labId } = defineProps<{ labId: string; voters: number }>();

@@ -1,7 +1,7 @@
 /** What a server on the stage is, in a word. */
 
-import type { StageServer } from '../../../contract/stage.ts';
-import { useText } from '../../i18n/use-text.ts';
+import type { StageServer } from '../contract.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
 
 /** Its role while it runs, else why it has none. */
 export function roleText({ state, role }: Pick<StageServer, 'state' | 'role'>): string {

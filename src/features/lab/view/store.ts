@@ -2,18 +2,18 @@
 
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
-import type { StageState } from '../../contract/stage.ts';
-import type { Failure } from '../../contract/shapes.ts';
-import { switchScript, writeScript } from '../../lab/by-hand.ts';
-import { EVENTS_FILE_BYTES_MAX, readRecording, type ReadRecording } from '../../lab/lanes/events-file.ts';
-import { keptEvents } from '../../lab/lanes/kept-events.ts';
-import { Recorder } from '../../lab/recorder.ts';
-import { SCRIPT_BYTES_MAX, scriptText } from '../../lab/script/parse.ts';
-import { mendingScript } from '../../lab/standing.ts';
-import type { WalkthroughStep } from '../../lab/walkthroughs/walkthrough.ts';
-import { UsageError } from '../../model/errors.ts';
-import type { LabEvent } from '../../model/server-events.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
+import type { StageState } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { switchScript, writeScript } from '../core/by-hand.ts';
+import { EVENTS_FILE_BYTES_MAX, readRecording, type ReadRecording } from '../core/timeline/events-file.ts';
+import { keptEvents } from '../core/timeline/kept-events.ts';
+import { Recorder } from '../core/recorder.ts';
+import { SCRIPT_BYTES_MAX, scriptText } from '../core/script/parse.ts';
+import { mendingScript } from '../core/standing.ts';
+import type { WalkthroughStep } from '../core/walkthroughs/walkthrough.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import type { LabEvent } from '../../../core/model/server-events.ts';
+import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
 
 export interface StageShown {
   /** null: it is not open. */

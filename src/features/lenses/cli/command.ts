@@ -1,11 +1,11 @@
 /** `zooscope lens`: what was asked for, and how it is written. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { namesConnection } from '../access/access-options.ts';
-import { lookTextOf, sharedOptions, type LookText } from '../look/command.ts';
-import { readPath } from '../transfer/arguments.ts';
-import type { Environment } from '../transfer/commands.ts';
-import { SAVED } from '../transfer/typed-command.ts';
+import { namesConnection } from '../../../app/cli/access/access-options.ts';
+import { lookTextOf, sharedOptions, type LookText } from '../../sessions/cli/command.ts';
+import { readPath } from '../../../app/cli/arguments.ts';
+import type { Environment } from '../../transfer/cli/commands.ts';
+import { SAVED } from '../../transfer/cli/typed-command.ts';
 
 interface LensOptions {
   /** An export, in place of an ensemble. */

@@ -9,13 +9,13 @@ import type {
   NodeMeaning,
   Phrase,
   Product,
-} from '../../../contract/lenses.ts';
-import { inLanguage } from '../../../lenses/kit/phrases.ts';
-import { formatConfidenceLabel } from '../../../model/confidence.ts';
-import { oneLine, visible } from '../../../model/visible-text.ts';
-import { pathWithoutSecrets } from '../../../values/secrets.ts';
-import { ageText, table } from '../look/text.ts';
-import { bytesText, countText } from '../transfer/text-format.ts';
+} from '../contract.ts';
+import { inLanguage } from '../core/kit/phrases.ts';
+import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
+import { oneLine, visible } from '../../../core/model/visible-text.ts';
+import { pathWithoutSecrets } from '../../../core/values/secrets.ts';
+import { ageText, table } from '../../sessions/cli/text.ts';
+import { bytesText, countText } from '../../../app/cli/text-format.ts';
 
 const ROWS_SHOWN = 12;
 const CELL_WIDTH_MAX = 70;

@@ -1,32 +1,32 @@
 /** `zooscope lens`, to its end. Must hold: standard output has nothing but results. */
 
 import { join } from 'node:path';
-import type { LensReport, Product } from '../../../contract/lenses.ts';
-import { explainNode } from '../../../lenses/explain.ts';
-import { findAbove, findBelow } from '../../../lenses/find.ts';
-import type { Lens } from '../../../lenses/kit/lens.ts';
-import { BOUNDS, Reader, type LensSource } from '../../../lenses/kit/reader.ts';
-import { readProduct } from '../../../lenses/read.ts';
-import { UsageError, ZooError } from '../../../model/errors.ts';
-import { oneLine, visible } from '../../../model/visible-text.ts';
-import { lensFolder } from '../../../platform/files/lens-folder.ts';
+import type { LensReport, Product } from '../contract.ts';
+import { explainNode } from '../core/explain.ts';
+import { findAbove, findBelow } from '../core/find.ts';
+import type { Lens } from '../core/kit/lens.ts';
+import { BOUNDS, Reader, type LensSource } from '../core/kit/reader.ts';
+import { readProduct } from '../core/read.ts';
+import { UsageError, ZooError } from '../../../core/model/errors.ts';
+import { oneLine, visible } from '../../../core/model/visible-text.ts';
+import { lensFolder } from '../node/lens-folder.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { installNodeText } from '../../../platform/runtime/node-text.ts';
 import { fileExportInput } from '../../../platform/transfer/export-input.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
-import { nodesOfEndpoint } from '../../../services/coordination/nodes.ts';
-import { ensembleForLenses, fileForLenses, pastForLenses } from '../../../services/lenses/lens-source.ts';
-import { loadLenses } from '../../../services/lenses/shelf.ts';
-import { fileSource } from '../../../services/sources/file-source.ts';
-import { createCancel } from '../../../tasks/cancel.ts';
-import { indexFile } from '../../../transfer/format/index-file.ts';
-import { EXIT_USAGE, signalExitCode } from '../../exit-codes.ts';
-import { readTree } from '../data-dir/open-files.ts';
-import { isFiles } from '../data-dir/words.ts';
-import { endpointOf } from '../look/endpoint-of.ts';
-import { jsonLine } from '../look/json.ts';
-import { noSessionText, openEnsemble, type OpenParts } from '../look/one-ensemble.ts';
-import { countText } from '../transfer/text-format.ts';
+import { nodesOfEndpoint } from '../../coordination/service/nodes.ts';
+import { ensembleForLenses, fileForLenses, pastForLenses } from '../service/lens-source.ts';
+import { loadLenses } from '../service/shelf.ts';
+import { fileSource } from '../../../app/service/sources/file-source.ts';
+import { createCancel } from '../../../core/tasks/cancel.ts';
+import { indexFile } from '../../../core/transfer/format/index-file.ts';
+import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
+import { readTree } from '../../data-dir/cli/open-files.ts';
+import { isFiles } from '../../data-dir/cli/words.ts';
+import { endpointOf } from '../../../app/cli/endpoint-of.ts';
+import { jsonLine } from '../../../app/cli/json.ts';
+import { noSessionText, openEnsemble, type OpenParts } from '../../../app/cli/one-ensemble.ts';
+import { countText } from '../../../app/cli/text-format.ts';
 import type { LensCommand } from './command.ts';
 import {
   meaningJson,

@@ -1,7 +1,7 @@
 /** Says what one node is to the product that it belongs to. */
 
-import type { NodeMeaning, Product } from '../contract/lenses.ts';
-import { isWithin } from '../model/zpath.ts';
+import type { NodeMeaning, Product } from '../contract.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
 import type { Lens } from './kit/lens.ts';
 import { matchPath, partsOf } from './kit/patterns.ts';
 import { say } from './kit/phrases.ts';

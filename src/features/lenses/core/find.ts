@@ -1,7 +1,7 @@
 /** Finds the products in a tree: where they usually are, below a path, or above one. */
 
-import type { Product } from '../contract/lenses.ts';
-import { isWithin, joinPath, pathLineage } from '../model/zpath.ts';
+import type { Product } from '../contract.ts';
+import { isWithin, joinPath, pathLineage } from '../../../core/model/zpath.ts';
 import type { Lens } from './kit/lens.ts';
 import { expand } from './kit/patterns.ts';
 import { byName, type Reader } from './kit/reader.ts';

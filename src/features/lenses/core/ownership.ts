@@ -1,7 +1,7 @@
 /** Determines which product a znode belongs to, so that generic pattern matching can defer to that product's lens. */
 
-import type { Product } from '../contract/lenses.ts';
-import { pathLineage } from '../model/zpath.ts';
+import type { Product } from '../contract.ts';
+import { pathLineage } from '../../../core/model/zpath.ts';
 import { recogniseAt } from './find.ts';
 import type { Lens } from './kit/lens.ts';
 import { matchPath, partsOf } from './kit/patterns.ts';

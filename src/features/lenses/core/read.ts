@@ -1,6 +1,6 @@
 /** Reads one product through its lens, and adds what could not be read to what it found. */
 
-import type { LensReport } from '../contract/lenses.ts';
+import type { LensReport } from '../contract.ts';
 import { recogniseAt } from './find.ts';
 import type { Lens } from './kit/lens.ts';
 import type { Reader } from './kit/reader.ts';

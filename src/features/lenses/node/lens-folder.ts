@@ -2,8 +2,8 @@
 
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeTextFile, findGarbledLines } from '../../base/text-file.ts';
-import type { LensFolder } from '../../services/lenses/shelf.ts';
+import { decodeTextFile, findGarbledLines } from '../../../core/base/text-file.ts';
+import type { LensFolder } from '../service/shelf.ts';
 
 export const LENS_FILES_MAX = 100;
 export const LENS_BYTES_MAX = 256_000;

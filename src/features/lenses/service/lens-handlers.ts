@@ -1,19 +1,19 @@
 /** Answers which products live in a source, how they are, and what one of their nodes is. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { explainNode } from '../../lenses/explain.ts';
-import { findAbove, findBelow, findUsual } from '../../lenses/find.ts';
-import { partsOf } from '../../lenses/kit/patterns.ts';
-import { BOUNDS, Reader, type Bound } from '../../lenses/kit/reader.ts';
-import { readProduct } from '../../lenses/read.ts';
-import { isWithin } from '../../model/zpath.ts';
-import { createThrottle } from '../../tasks/throttle.ts';
-import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { HandlersOf, Tell } from '../context.ts';
-import { nodesOfSource } from '../coordination/nodes.ts';
-import type { AskServer, Ports } from '../ports.ts';
-import { askingOf } from '../sessions/asking.ts';
-import type { Sources } from '../sources/sources.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { explainNode } from '../core/explain.ts';
+import { findAbove, findBelow, findUsual } from '../core/find.ts';
+import { partsOf } from '../core/kit/patterns.ts';
+import { BOUNDS, Reader, type Bound } from '../core/kit/reader.ts';
+import { readProduct } from '../core/read.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
+import { createThrottle } from '../../../core/tasks/throttle.ts';
+import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
+import type { HandlersOf, Tell } from '../../../app/service/context.ts';
+import { nodesOfSource } from '../../coordination/service/nodes.ts';
+import type { AskServer, Ports } from '../../../app/service/ports.ts';
+import { askingOf } from '../../sessions/service/asking.ts';
+import type { Sources } from '../../../app/service/sources/sources.ts';
 import { ensembleForLenses, fileForLenses } from './lens-source.ts';
 import { loadLenses, type Shelf } from './shelf.ts';
 

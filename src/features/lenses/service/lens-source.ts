@@ -1,15 +1,15 @@
 /** A live ensemble or a file, as lenses read it. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { LensSource } from '../../lenses/kit/reader.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError } from '../../model/errors.ts';
-import type { PastTree } from '../../offline/past-tree.ts';
-import { pause } from '../../tasks/cancel.ts';
-import { nodesOfSource, toLensReads, type Nodes } from '../coordination/nodes.ts';
-import type { Asking } from '../sessions/asking.ts';
-import { findSessions } from '../sessions/find-sessions.ts';
-import type { Source } from '../sources/source.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { LensSource } from '../core/kit/reader.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import type { PastTree } from '../../data-dir/core/past-tree.ts';
+import { pause } from '../../../core/tasks/cancel.ts';
+import { nodesOfSource, toLensReads, type Nodes } from '../../coordination/service/nodes.ts';
+import type { Asking } from '../../sessions/service/asking.ts';
+import { findSessions } from '../../sessions/service/find-sessions.ts';
+import type { Source } from '../../../app/service/sources/source.ts';
 
 /** Its servers are asked where sessions are. */
 export const ensembleForLenses = (nodes: Nodes, asking: Asking, signal: CancelSignal): LensSource => ({

@@ -1,10 +1,10 @@
 /** All lenses: those that come with the app, and people's own. Files are read anew each time, so that an edit counts at once. */
 
-import type { ProductSearch } from '../../contract/lenses.ts';
-import { BUILT_IN } from '../../lenses/built-in.ts';
-import type { Lens } from '../../lenses/kit/lens.ts';
-import { parseLensFile } from '../../lenses/own/lens-file.ts';
-import { ownLens } from '../../lenses/own/own-lens.ts';
+import type { ProductSearch } from '../contract.ts';
+import { BUILT_IN } from '../core/built-in.ts';
+import type { Lens } from '../core/kit/lens.ts';
+import { parseLensFile } from '../core/custom/lens-file.ts';
+import { ownLens } from '../core/custom/own-lens.ts';
 
 /** The folder of people's own lenses. */
 export interface LensFolder {

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Searches the whole tree for products, and reads one after another. */
 import { shallowRef } from 'vue';
-import { useText } from '../../i18n/use-text.ts';
-import { useLensesStore } from '../../stores/lenses.ts';
-import Button from '../base/Button.vue';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useLensesStore } from './store.ts';
+import Button from '../../../app/view/components/base/Button.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();

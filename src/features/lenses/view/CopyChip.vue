@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** One replica. Its state is told by fill and line, not by colour alone. */
-import type { CopyState } from '../../../contract/lenses.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { useText } from '../../i18n/use-text.ts';
+import type { CopyState } from '../contract.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
 
 defineProps<{ name: string; state: CopyState }>();
 const { t } = useText();

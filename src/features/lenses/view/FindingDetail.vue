@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** A finding of a lens with its way out: commands are copied, never run. */
 import { ref } from 'vue';
-import type { LensFinding } from '../../../contract/lenses.ts';
-import { oneLine } from '../../../model/visible-text.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useCopy } from '../base/use-copy.ts';
-import DetailPart from '../view/DetailPart.vue';
-import SideDetail from '../view/SideDetail.vue';
+import type { LensFinding } from '../contract.ts';
+import { oneLine } from '../../../core/model/visible-text.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useCopy } from '../../../app/view/components/base/use-copy.ts';
+import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
+import SideDetail from '../../../app/view/components/patterns/SideDetail.vue';
 import { worded } from './lens-text.ts';
 import NodeLinks from './NodeLinks.vue';
 

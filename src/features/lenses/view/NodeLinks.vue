@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** The nodes that a row or a finding was read from, and the session that owns the first. */
-import { visible } from '../../../model/visible-text.ts';
-import { decodedName } from '../../../model/zpath.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { withoutSecrets } from '../../../values/secrets.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { useLensesStore } from '../../stores/lenses.ts';
-import { useSessionsStore } from '../../stores/sessions.ts';
-import DetailPart from '../view/DetailPart.vue';
+import { visible } from '../../../core/model/visible-text.ts';
+import { decodedName } from '../../../core/model/zpath.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { withoutSecrets } from '../../../core/values/secrets.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useLensesStore } from './store.ts';
+import { useSessionsStore } from '../../sessions/view/store.ts';
+import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
 
 defineProps<{ connectionId: string; paths: readonly string[]; session: bigint | null }>();
 const { t, count } = useText();

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** One line above an open node: what it is to the product that wrote it. Nothing for other nodes. */
 import { computed, shallowRef, watch } from 'vue';
-import type { NodeMeaning } from '../../../contract/lenses.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useLensesStore } from '../../stores/lenses.ts';
+import type { NodeMeaning } from '../contract.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useLensesStore } from './store.ts';
 import { productName, worded } from './lens-text.ts';
 
 const { connectionId, path, mzxid } = defineProps<{

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** One table of a product, the worst rows first; each leads to its node. Columns that say nothing are left out. */
 import { computed, ref } from 'vue';
-import type { LensColumn, LensRow, LensTable } from '../../../contract/lenses.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { collator, useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import Switch from '../base/Switch.vue';
-import DataTable from '../view/DataTable.vue';
-import ShareBar from '../view/ShareBar.vue';
-import type { Column } from '../view/table-rows.ts';
+import type { LensColumn, LensRow, LensTable } from '../contract.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { collator, useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import Switch from '../../../app/view/components/base/Switch.vue';
+import DataTable from '../../../app/view/components/patterns/DataTable.vue';
+import ShareBar from '../../../app/view/components/patterns/ShareBar.vue';
+import type { Column } from '../../../app/view/components/patterns/table-rows.ts';
 import CopyChip from './CopyChip.vue';
 import { cellText, copiesIn, toneIn, worded } from './lens-text.ts';
 

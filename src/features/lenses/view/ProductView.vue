@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** One product through its lens: what is odd, what its operators ask, and its tables. Nothing here writes. */
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { LensRow, LensTable } from '../../../contract/lenses.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { placeOf, STALE_MS, useLensesStore } from '../../stores/lenses.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
-import EmptyState from '../base/EmptyState.vue';
-import { useOnScreen } from '../base/use-on-screen.ts';
-import DetailPart from '../view/DetailPart.vue';
-import FilterField from '../view/FilterField.vue';
-import FindingRow from '../view/FindingRow.vue';
-import SideDetail from '../view/SideDetail.vue';
-import ViewPage from '../view/ViewPage.vue';
+import type { LensRow, LensTable } from '../contract.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { placeOf, STALE_MS, useLensesStore } from './store.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import EmptyState from '../../../app/view/components/base/EmptyState.vue';
+import { useOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
+import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
+import FilterField from '../../../app/view/components/patterns/FilterField.vue';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
+import SideDetail from '../../../app/view/components/patterns/SideDetail.vue';
+import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import FindingDetail from './FindingDetail.vue';
 import { cellText, productName, worded } from './lens-text.ts';
 import NodeLinks from './NodeLinks.vue';

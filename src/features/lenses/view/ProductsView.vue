@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** All products that were recognised, a search for those at unusual paths, and people's own lenses. */
 import { computed, onMounted, ref } from 'vue';
-import type { Product } from '../../../contract/lenses.ts';
-import { readVisible, visible } from '../../../model/visible-text.ts';
-import { usePathProblem } from '../../i18n/use-path-problem.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { placeOf, subjectOf, useLensesStore } from '../../stores/lenses.ts';
-import Button from '../base/Button.vue';
-import TextField from '../base/TextField.vue';
-import DataTable from '../view/DataTable.vue';
-import FindingRow from '../view/FindingRow.vue';
-import type { Column } from '../view/table-rows.ts';
-import ViewPage from '../view/ViewPage.vue';
+import type { Product } from '../contract.ts';
+import { readVisible, visible } from '../../../core/model/visible-text.ts';
+import { usePathProblem } from '../../../app/view/i18n/use-path-problem.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { placeOf, subjectOf, useLensesStore } from './store.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
+import DataTable from '../../../app/view/components/patterns/DataTable.vue';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
+import type { Column } from '../../../app/view/components/patterns/table-rows.ts';
+import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import CheckAll from './CheckAll.vue';
 import { productName, worded } from './lens-text.ts';
 import { useProductStatus } from './use-product-status.ts';

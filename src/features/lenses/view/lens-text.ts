@@ -1,9 +1,9 @@
 /** What lenses say, in the language in force. */
 
-import type { Cell, LensColumn, Phrase, Product } from '../../../contract/lenses.ts';
-import { harmless } from '../../../model/visible-text.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
+import type { Cell, LensColumn, Phrase, Product } from '../contract.ts';
+import { harmless } from '../../../core/model/visible-text.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
 
 const { t, language } = useText();
 const { bytes, number, span } = useFormat();

@@ -2,13 +2,13 @@
 
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
-import type { LensReport, NodeMeaning, Product, ProductSearch } from '../../contract/lenses.ts';
-import type { Failure } from '../../contract/shapes.ts';
-import { isWithin } from '../../model/zpath.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
-import { useConnectionsStore } from './connections.ts';
-import { useTreeStore } from './tree.ts';
-import { useWorkbenchStore } from './workbench.ts';
+import type { LensReport, NodeMeaning, Product, ProductSearch } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
+import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useTreeStore } from '../../../app/view/stores/tree.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
 type Place = Pick<Product, 'lens' | 'root'>;
 

@@ -1,10 +1,10 @@
 /** The products above the tree: three at most, and a row for the rest. They are looked for once the connection stands. */
 
 import { computed, watch, type ComputedRef } from 'vue';
-import type { ConnectionState } from '../../../contract/connections.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { subjectOf, useLensesStore } from '../../stores/lenses.ts';
+import type { ConnectionState } from '../../../app/contract/connections.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { subjectOf, useLensesStore } from './store.ts';
 import { worded } from './lens-text.ts';
 import { useProductStatus } from './use-product-status.ts';
 

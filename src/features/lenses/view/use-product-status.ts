@@ -1,11 +1,11 @@
 /** The one-line status of a product. Lenses do not poll, so every result says when it was read. */
 
-import type { Product } from '../../../contract/lenses.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useAppStore } from '../../stores/app.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { STALE_MS, useLensesStore } from '../../stores/lenses.ts';
+import type { Product } from '../contract.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useAppStore } from '../../../app/view/stores/app.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { STALE_MS, useLensesStore } from './store.ts';
 import { worded } from './lens-text.ts';
 
 export interface ProductStatus {

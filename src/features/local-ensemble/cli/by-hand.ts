@@ -5,15 +5,15 @@
 
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { fourLetterWord } from '../../../client/four-letter.ts';
-import { UsageError } from '../../../model/errors.ts';
+import { fourLetterWord } from '../../../core/client/four-letter.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import { isLocked } from '../../../platform/files/instance-lock.ts';
-import { LOOPBACK, type ServerPlace } from '../../../platform/local-ensemble/layout.ts';
-import { isPortFree } from '../../../platform/local-ensemble/ports.ts';
+import { LOOPBACK, type ServerPlace } from '../node/layout.ts';
+import { isPortFree } from '../node/ports.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { nodeTransport } from '../../../platform/network/node-transport.ts';
-import { quoteFileName } from '../shell-quoting.ts';
+import { quoteFileName } from '../../../app/cli/shell-quoting.ts';
 
 const ASK_WITHIN_MS = 1_000;
 const OF_ENSEMBLE = /^(.+)[\\/]server-\d+[\\/]data$/;

@@ -1,16 +1,16 @@
 /** The launcher as a client of its own servers: the proof that they work, and the sample tree. */
 
-import { connectZooKeeper } from '../../../client/connect-zookeeper.ts';
-import { fourLetterWord } from '../../../client/four-letter.ts';
-import { silentLogger } from '../../../base/logger.ts';
-import { UsageError } from '../../../model/errors.ts';
-import { LOOPBACK, type ServerPlace } from '../../../platform/local-ensemble/layout.ts';
+import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
+import { fourLetterWord } from '../../../core/client/four-letter.ts';
+import { silentLogger } from '../../../core/base/logger.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { LOOPBACK, type ServerPlace } from '../node/layout.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeHash } from '../../../platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { nodeTransport } from '../../../platform/network/node-transport.ts';
-import { firstWrite, localClient, type ClientParts } from '../../../services/local-ensemble/first-write.ts';
-import { plantSampleTree } from '../../../services/local-ensemble/sample-tree.ts';
+import { firstWrite, localClient, type ClientParts } from '../service/first-write.ts';
+import { plantSampleTree } from '../service/sample-tree.ts';
 
 const ASK_WITHIN_MS = 1_000;
 

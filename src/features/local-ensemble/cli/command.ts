@@ -1,7 +1,7 @@
 /** What `zooscope ensemble` was asked for, and how it is written on the command line. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { LAB_ENGINES, type EngineName } from '../../../contract/local-ensemble.ts';
+import { LAB_ENGINES, type EngineName } from '../contract.ts';
 
 export interface EnsembleCommand {
   readonly kind: 'ensemble';

@@ -7,7 +7,7 @@
 import { spawn } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { harmless } from '../../../model/visible-text.ts';
+import { harmless } from '../../../core/model/visible-text.ts';
 import { runAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 
 type Line = { readonly out: string } | { readonly err: string };

@@ -1,14 +1,14 @@
 /** What the launcher says: to programs on standard output, to people on standard error. */
 
-import type { EngineName } from '../../../contract/local-ensemble.ts';
+import type { EngineName } from '../contract.ts';
 import type { ProcessExit } from '../../../platform/processes/node-processes.ts';
 import {
   clientAddress,
   connectStringOf,
   shapeText,
   type EnsembleShape,
-} from '../../../platform/local-ensemble/layout.ts';
-import { logCause } from '../../../services/local-ensemble/log-cause.ts';
+} from '../node/layout.ts';
+import { logCause } from '../service/log-cause.ts';
 import type { RunningServer, ServerEnd, Servers } from './servers.ts';
 
 /** One line of JSON. */

@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { killChild } from '../../../platform/processes/windows-command.ts';
-import { signalExitCode } from '../../exit-codes.ts';
+import { signalExitCode } from '../../../app/node/exit-codes.ts';
 
 /** Where the command finds the ensemble. */
 const CONNECT_VARIABLE = 'ZOOKEEPER_CONNECT';

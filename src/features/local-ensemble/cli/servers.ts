@@ -9,9 +9,9 @@ import {
   type ProcessExit,
   type StartedProcess,
 } from '../../../platform/processes/node-processes.ts';
-import type { ProcessGuard } from '../../../platform/local-ensemble/guard.ts';
-import type { ServerPlace } from '../../../platform/local-ensemble/layout.ts';
-import type { Engine } from '../../local-ensemble/engines.ts';
+import type { ProcessGuard } from '../node/guard.ts';
+import type { ServerPlace } from '../node/layout.ts';
+import type { Engine } from '../node/engines.ts';
 
 export interface RunningServer {
   readonly place: ServerPlace;

@@ -2,13 +2,13 @@
 
 import { existsSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
-import { UsageError } from '../../../model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import { askHolderToStop } from '../../../platform/files/instance-lock.ts';
-import { openEnsembleDirectory } from '../../../platform/local-ensemble/directory.ts';
-import type { ServerPlace } from '../../../platform/local-ensemble/layout.ts';
-import { findRunning } from '../../../platform/local-ensemble/running-record.ts';
-import { EXIT_USAGE } from '../../exit-codes.ts';
-import { readConfigFacts } from '../../local-ensemble/read-config.ts';
+import { openEnsembleDirectory } from '../node/directory.ts';
+import type { ServerPlace } from '../node/layout.ts';
+import { findRunning } from '../node/running-record.ts';
+import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
+import { readConfigFacts } from '../node/read-config.ts';
 import { serversThatRun } from './by-hand.ts';
 
 const EXIT_OK = 0;

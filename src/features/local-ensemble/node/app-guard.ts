@@ -3,7 +3,7 @@
  * the servers that run, and which of them stay. Must hold: one that stays is never told to it.
  */
 
-import { startGuard, type GuardCommand, type ProcessGuard } from '../../platform/local-ensemble/guard.ts';
+import { startGuard, type GuardCommand, type ProcessGuard } from './guard.ts';
 
 export interface AppGuard {
   /** Started by the app a moment ago, or found; `stays` may change. */

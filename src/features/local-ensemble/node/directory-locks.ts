@@ -1,8 +1,8 @@
 /** One lock for each directory, held as long as one of its servers is known to run. The launcher holds the same one. */
 
 import { join } from 'node:path';
-import { errorMessage } from '../../base/thrown.ts';
-import { takeInstanceLock } from '../../platform/files/instance-lock.ts';
+import { errorMessage } from '../../../core/base/thrown.ts';
+import { takeInstanceLock } from '../../../platform/files/instance-lock.ts';
 import { failed } from './places.ts';
 
 export interface DirectoryLocks {

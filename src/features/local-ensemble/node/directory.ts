@@ -7,10 +7,10 @@
 import { existsSync } from 'node:fs';
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { isAbsolute, join, resolve } from 'node:path';
-import { UsageError } from '../../model/errors.ts';
-import { makeDirectory } from '../files/make-directory.ts';
-import { replaceFile } from '../files/node-store.ts';
-import { changeTextFile, readTextFile } from '../files/text-files.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { makeDirectory } from '../../../platform/files/make-directory.ts';
+import { replaceFile } from '../../../platform/files/node-store.ts';
+import { changeTextFile, readTextFile } from '../../../platform/files/text-files.ts';
 import {
   idOfName,
   pathsOf,

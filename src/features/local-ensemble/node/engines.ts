@@ -1,11 +1,11 @@
 /** The two engines: how a server of each is started from its zoo.cfg. */
 
-import type { EngineName } from '../../contract/local-ensemble.ts';
-import { UsageError } from '../../model/errors.ts';
-import { findJava } from '../../platform/apache/java.ts';
-import { findZooKeeper } from '../../platform/apache/zookeeper.ts';
-import { variable, type Surroundings } from '../../platform/apache/search.ts';
-import { runAsNodeEnv } from '../../platform/processes/run-as-node.ts';
+import type { EngineName } from '../contract.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { findJava } from './apache/java.ts';
+import { findZooKeeper } from './apache/zookeeper.ts';
+import { variable, type Surroundings } from './apache/search.ts';
+import { runAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 
 export interface Engine {
   readonly name: EngineName;

@@ -4,7 +4,7 @@
  */
 
 import { dirname, join } from 'node:path';
-import { askHolderToStop } from '../files/instance-lock.ts';
+import { askHolderToStop } from '../../../platform/files/instance-lock.ts';
 import {
   ProcessFailedError,
   refusePauseOn,
@@ -12,8 +12,8 @@ import {
   tailOf,
   type ProcessExit,
   type ServerProcess,
-} from '../processes/node-processes.ts';
-import { processExists, ProcessQueryError } from '../processes/process-facts.ts';
+} from '../../../platform/processes/node-processes.ts';
+import { processExists, ProcessQueryError } from '../../../platform/processes/process-facts.ts';
 import { isRunning, type FoundServer } from './running-record.ts';
 
 /** How soon its end is noticed. */

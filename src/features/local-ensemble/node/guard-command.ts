@@ -1,7 +1,7 @@
 /** How the guard of local servers is started: the `zooscope` command with a word that is not for people. */
 
-import type { GuardCommand } from '../../platform/local-ensemble/guard.ts';
-import { runAsNodeEnv } from '../../platform/processes/run-as-node.ts';
+import type { GuardCommand } from './guard.ts';
+import { runAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 
 /** Behind it is the guard's own program (platform/local-ensemble/guard.ts). */
 export const GUARD_WORD = 'ensemble-guard';

@@ -6,7 +6,7 @@
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
-import { takeInstanceLock, type InstanceLock } from '../files/instance-lock.ts';
+import { takeInstanceLock, type InstanceLock } from '../../../platform/files/instance-lock.ts';
 
 export const GUARD_READY = 'ready';
 const GUARD_BUSY = 'busy';

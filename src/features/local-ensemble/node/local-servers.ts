@@ -8,24 +8,24 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { errorMessage } from '../../base/thrown.ts';
-import { reason } from '../../contract/reasons.ts';
-import { UsageError, ZooError } from '../../model/errors.ts';
-import type { Surroundings } from '../../platform/apache/search.ts';
-import { findJava } from '../../platform/apache/java.ts';
-import { findZooKeeper } from '../../platform/apache/zookeeper.ts';
-import { openEnsembleDirectory } from '../../platform/local-ensemble/directory.ts';
-import { takeUpServer } from '../../platform/local-ensemble/found-server.ts';
-import type { GuardCommand } from '../../platform/local-ensemble/guard.ts';
-import { findRunning, forgetRunning, writeRunning } from '../../platform/local-ensemble/running-record.ts';
+import { errorMessage } from '../../../core/base/thrown.ts';
+import { reason } from '../../../app/contract/reasons.ts';
+import { UsageError, ZooError } from '../../../core/model/errors.ts';
+import type { Surroundings } from './apache/search.ts';
+import { findJava } from './apache/java.ts';
+import { findZooKeeper } from './apache/zookeeper.ts';
+import { openEnsembleDirectory } from './directory.ts';
+import { takeUpServer } from './found-server.ts';
+import type { GuardCommand } from './guard.ts';
+import { findRunning, forgetRunning, writeRunning } from './running-record.ts';
 import {
   ProcessFailedError,
   spawnServerProcess,
   type ServerProcess,
   type StartedProcess,
-} from '../../platform/processes/node-processes.ts';
-import { endReason } from '../../services/local-ensemble/end-reason.ts';
-import type { LocalServerExit, LocalServerProcess, LocalServers, LocalServerStart } from '../../services/ports.ts';
+} from '../../../platform/processes/node-processes.ts';
+import { endReason } from '../service/end-reason.ts';
+import type { LocalServerExit, LocalServerProcess, LocalServers, LocalServerStart } from '../../../app/service/ports.ts';
 import { createAppGuard, type AppGuard } from './app-guard.ts';
 import { createDirectoryLocks } from './directory-locks.ts';
 import { apacheEngine, lastingEngine, type Engine } from './engines.ts';

@@ -6,15 +6,15 @@
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorMessage } from '../../base/thrown.ts';
-import type { LabFiles } from '../../contract/local-ensemble.ts';
-import { reason } from '../../contract/reasons.ts';
-import { UsageError, type Reason } from '../../model/errors.ts';
-import { openEnsembleDirectory } from '../../platform/local-ensemble/directory.ts';
-import type { PeerPorts } from '../../platform/local-ensemble/layout.ts';
-import { isPortFree, portTrouble } from '../../platform/local-ensemble/ports.ts';
-import { freeLoopbackPort, tailOf } from '../../platform/processes/node-processes.ts';
-import { changeTextFile, readTextFile } from '../../platform/files/text-files.ts';
+import { errorMessage } from '../../../core/base/thrown.ts';
+import type { LabFiles } from '../contract.ts';
+import { reason } from '../../../app/contract/reasons.ts';
+import { UsageError, type Reason } from '../../../core/model/errors.ts';
+import { openEnsembleDirectory } from './directory.ts';
+import type { PeerPorts } from './layout.ts';
+import { isPortFree, portTrouble } from './ports.ts';
+import { freeLoopbackPort, tailOf } from '../../../platform/processes/node-processes.ts';
+import { changeTextFile, readTextFile } from '../../../platform/files/text-files.ts';
 import { readConfigFacts } from './read-config.ts';
 
 const PORT_LINE = /^\s*clientPort\s*[=:]\s*(\d+)\s*$/m;

@@ -1,8 +1,8 @@
 /** Ports of local servers on 127.0.0.1: which are free, and which to choose. */
 
 import { randomInt } from 'node:crypto';
-import { UsageError } from '../../model/errors.ts';
-import { checkCanListen } from '../network/listen-exclusively.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { checkCanListen } from '../../../platform/network/listen-exclusively.ts';
 import { LOOPBACK, type ServerPlace } from './layout.ts';
 
 /** Below those that systems give to outgoing connections, so that they are still free at the next start. */

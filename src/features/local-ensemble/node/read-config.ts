@@ -1,15 +1,15 @@
 /** A zoo.cfg with its dynamic file, as far as the launcher has to know what it says. */
 
 import { resolve } from 'node:path';
-import { ConfigError } from '../../ensemble/config/config-error.ts';
-import { parseProperties } from '../../ensemble/config/properties.ts';
-import { withWordOnComments } from '../../ensemble/config/trailing-comments.ts';
-import { parseWhole } from '../../ensemble/config/values.ts';
-import { readAgreedFile } from '../../ensemble/replication/quorum/agreed.ts';
-import { isMembershipKey, parseMembership } from '../../ensemble/replication/quorum/membership.ts';
-import { UsageError } from '../../model/errors.ts';
-import type { ConfigFacts } from '../../platform/local-ensemble/directory.ts';
-import { readTextFile } from '../../platform/files/text-files.ts';
+import { ConfigError } from '../../../server/config/config-error.ts';
+import { parseProperties } from '../../../server/config/properties.ts';
+import { withWordOnComments } from '../../../server/config/trailing-comments.ts';
+import { parseWhole } from '../../../server/config/values.ts';
+import { readAgreedFile } from '../../../server/replication/quorum/agreed.ts';
+import { isMembershipKey, parseMembership } from '../../../server/replication/quorum/membership.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import type { ConfigFacts } from './directory.ts';
+import { readTextFile } from '../../../platform/files/text-files.ts';
 
 const PORT = { min: 0, max: 65_535 };
 

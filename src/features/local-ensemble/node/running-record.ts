@@ -6,9 +6,9 @@
 
 import { readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { replaceFile } from '../files/node-store.ts';
-import { accepts } from '../processes/node-processes.ts';
-import { processFacts, ProcessQueryError, type ProcessFacts } from '../processes/process-facts.ts';
+import { replaceFile } from '../../../platform/files/node-store.ts';
+import { accepts } from '../../../platform/processes/node-processes.ts';
+import { processFacts, ProcessQueryError, type ProcessFacts } from '../../../platform/processes/process-facts.ts';
 
 export interface RunningRecord {
   readonly pid: number;

@@ -1,8 +1,8 @@
 /** How a local server ended, in words for a person: whole in English, and as a reason for other languages. */
 
-import { reason } from '../../contract/reasons.ts';
-import type { Reason } from '../../model/errors.ts';
-import type { LocalServerExit } from '../ports.ts';
+import { reason } from '../../../app/contract/reasons.ts';
+import type { Reason } from '../../../core/model/errors.ts';
+import type { LocalServerExit } from '../../../app/service/ports.ts';
 import { logCause } from './log-cause.ts';
 
 /** @param started whether it served before */

@@ -4,13 +4,13 @@
  * `restartServer`; what runs already is only taken up.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { Lab, LabServer } from '../../contract/local-ensemble.ts';
-import { reason } from '../../contract/reasons.ts';
-import { CancelledError, UsageError } from '../../model/errors.ts';
-import { toFailure } from '../failure.ts';
-import type { AskServer, LocalServerStart, Ports } from '../ports.ts';
-import { createCancel, throwIfCancelled, type CancelSource } from '../../tasks/cancel.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { Lab, LabServer } from '../contract.ts';
+import { reason } from '../../../app/contract/reasons.ts';
+import { CancelledError, UsageError } from '../../../core/model/errors.ts';
+import { toFailure } from '../../../app/service/failure.ts';
+import type { AskServer, LocalServerStart, Ports } from '../../../app/service/ports.ts';
+import { createCancel, throwIfCancelled, type CancelSource } from '../../../core/tasks/cancel.ts';
 import { firstWrite, localConnectString, type ClientParts } from './first-write.ts';
 import { LocalMember } from './local-member.ts';
 

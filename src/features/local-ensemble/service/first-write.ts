@@ -1,11 +1,11 @@
 /** The proof that local servers work: a transaction that they commit. In: the servers that serve. Must hold: the tree is as before. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ClientOptions, ZooKeeper } from '../../client/api.ts';
-import { PROFILE_DEFAULTS } from '../../contract/connections.ts';
-import { KeeperError, ZooError } from '../../model/errors.ts';
-import { clientOptionsOf, type ClientPorts } from '../connections/connections-service.ts';
-import { pause, throwIfCancelled, withTimeout } from '../../tasks/cancel.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
+import { PROFILE_DEFAULTS } from '../../../app/contract/connections.ts';
+import { KeeperError, ZooError } from '../../../core/model/errors.ts';
+import { clientOptionsOf, type ClientPorts } from '../../../app/service/connections/connections-service.ts';
+import { pause, throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
 
 const POLL_MS = 40;
 const ATTEMPT_WITHIN_MS = 5_000;

@@ -1,7 +1,7 @@
 /** The handlers of `lab.*`. */
 
-import type { CommandName } from '../../contract/contract.ts';
-import type { HandlersOf } from '../context.ts';
+import type { CommandName } from '../../../app/contract/contract.ts';
+import type { HandlersOf } from '../../../app/service/context.ts';
 import type { LocalEnsembles, ServerAction } from './local-ensembles.ts';
 
 type LabCommand = Extract<CommandName, `${'lab' | 'stage'}.${string}`>;

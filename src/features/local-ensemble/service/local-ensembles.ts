@@ -4,15 +4,15 @@
  * that ends by itself turns to `failed`.
  */
 
-import { Emitter, type Event } from '../../base/emitter.ts';
-import { onCancel, type CancelSignal } from '../../base/signal.ts';
-import type { ApacheFound, EngineName, Lab, LabFiles, LabOptions } from '../../contract/local-ensemble.ts';
-import { UsageError } from '../../model/errors.ts';
-import type { Notices } from '../app/notices.ts';
-import type { Caller, Tell } from '../context.ts';
-import type { AskServer, Ports } from '../ports.ts';
-import type { ProfilesService } from '../profiles/profiles-service.ts';
-import { newId } from '../util/ids.ts';
+import { Emitter, type Event } from '../../../core/base/emitter.ts';
+import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
+import type { ApacheFound, EngineName, Lab, LabFiles, LabOptions } from '../contract.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import type { Notices } from '../../../app/service/app/notices.ts';
+import type { Caller, Tell } from '../../../app/service/context.ts';
+import type { AskServer, Ports } from '../../../app/service/ports.ts';
+import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
+import { newId } from '../../../app/service/util/ids.ts';
 import { localClient, type ClientParts } from './first-write.ts';
 import { SampleLife } from './sample-life.ts';
 import { keepProfile } from './local-profile.ts';
@@ -28,8 +28,8 @@ import {
   type EnsembleDocument,
   type StoredEnsemble,
 } from './stored-ensembles.ts';
-import type { StageParts } from '../lab/stage.ts';
-import { Stages, type StageHandlers } from '../lab/stages.ts';
+import type { StageParts } from '../../lab/service/stage.ts';
+import { Stages, type StageHandlers } from '../../lab/service/stages.ts';
 
 export { LABS_MAX } from './stored-ensembles.ts';
 

@@ -3,10 +3,10 @@
  * ends by itself turns it to `failed`; one that is ended from here does not.
  */
 
-import type { Lab, LabServer } from '../../contract/local-ensemble.ts';
-import { UsageError, ZooError } from '../../model/errors.ts';
-import { parseSrvr } from '../cluster/parse-srvr.ts';
-import { makeFailure, toFailure } from '../failure.ts';
+import type { Lab, LabServer } from '../contract.ts';
+import { UsageError, ZooError } from '../../../core/model/errors.ts';
+import { parseSrvr } from '../../../app/service/cluster/parse-srvr.ts';
+import { makeFailure, toFailure } from '../../../app/service/failure.ts';
 import type {
   AskServer,
   LocalServerExit,
@@ -14,7 +14,7 @@ import type {
   LocalServerProcess,
   LocalServers,
   LocalServerStart,
-} from '../ports.ts';
+} from '../../../app/service/ports.ts';
 import { endReason } from './end-reason.ts';
 
 const ASK_WITHIN_MS = 1_000;

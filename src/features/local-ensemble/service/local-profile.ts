@@ -1,8 +1,8 @@
 /** The saved connection of a local ensemble: it follows the ports. */
 
-import { parseConnectString } from '../../client/connect-string.ts';
-import { PROFILE_DEFAULTS, type Profile } from '../../contract/connections.ts';
-import type { ProfilesService } from '../profiles/profiles-service.ts';
+import { parseConnectString } from '../../../core/client/connect-string.ts';
+import { PROFILE_DEFAULTS, type Profile } from '../../../app/contract/connections.ts';
+import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 
 export interface LabOwner {
   readonly labId: string;

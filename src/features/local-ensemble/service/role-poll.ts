@@ -3,8 +3,8 @@
  * while a view shows them; else not at all. Must hold: one round at a time, and an end to the quick ones.
  */
 
-import type { CancelTimer, Clock } from '../../base/clock.ts';
-import type { Caller } from '../context.ts';
+import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
+import type { Caller } from '../../../app/service/context.ts';
 
 /** While a leader is being found. */
 const QUICK_MS = 150;

@@ -1,6 +1,6 @@
 /** The small clients of one ensemble's sample tree. Must hold: they are there only while its servers run, and once. */
 
-import type { Ports, SampleClients } from '../ports.ts';
+import type { Ports, SampleClients } from '../../../app/service/ports.ts';
 
 export class SampleLife {
   readonly #start: Ports['startSampleClients'];

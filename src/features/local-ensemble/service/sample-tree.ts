@@ -4,17 +4,17 @@
  */
 
 import * as v from 'valibot';
-import { fromHex } from '../../base/bytes.ts';
-import { encodeUtf8 } from '../../base/text.ts';
-import { errorMessage } from '../../base/thrown.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import { isThere } from '../../client/presence.ts';
-import { OPEN_ACL, parsePerms, type Acl } from '../../model/acl.ts';
-import { CreateMode } from '../../model/create-mode.ts';
-import { KeeperError, UsageError } from '../../model/errors.ts';
-import { createPathProblem } from '../../model/zpath.ts';
-import { digestId } from '../acl/digest.ts';
-import type { Hash } from '../ports.ts';
+import { fromHex } from '../../../core/base/bytes.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
+import { errorMessage } from '../../../core/base/thrown.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { isThere } from '../../../core/client/presence.ts';
+import { OPEN_ACL, parsePerms, type Acl } from '../../../core/model/acl.ts';
+import { CreateMode } from '../../../core/model/create-mode.ts';
+import { KeeperError, UsageError } from '../../../core/model/errors.ts';
+import { createPathProblem } from '../../../core/model/zpath.ts';
+import { digestId } from '../../../app/service/acl/digest.ts';
+import type { Hash } from '../../../app/service/ports.ts';
 
 const COPIES_MAX = 1_000;
 

@@ -1,12 +1,12 @@
 /** The saved list of local ensembles: its format, its limit, and how an ensemble is added to it. */
 
 import * as v from 'valibot';
-import { LAB_ENGINES } from '../../contract/local-ensemble.ts';
-import { UsageError } from '../../model/errors.ts';
-import { openDocument, type StoredDocument } from '../app/documents.ts';
-import type { Notices } from '../app/notices.ts';
-import type { LocalServerStart, Ports } from '../ports.ts';
-import type { ProfilesService } from '../profiles/profiles-service.ts';
+import { LAB_ENGINES } from '../contract.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { openDocument, type StoredDocument } from '../../../app/service/app/documents.ts';
+import type { Notices } from '../../../app/service/app/notices.ts';
+import type { LocalServerStart, Ports } from '../../../app/service/ports.ts';
+import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 import { localConnectString } from './first-write.ts';
 import { keepProfile } from './local-profile.ts';
 

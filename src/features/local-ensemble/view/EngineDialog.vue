@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Whose servers run on the files of a local ensemble from its next start on. */
 import { computed, ref } from 'vue';
-import type { EngineName, Lab } from '../../../contract/local-ensemble.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useLocalEnsemblesStore } from '../../stores/local-ensembles.ts';
-import Button from '../base/Button.vue';
-import Dialog from '../base/Dialog.vue';
-import ErrorNote from '../base/ErrorNote.vue';
+import type { EngineName, Lab } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useLocalEnsemblesStore } from './store.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import Dialog from '../../../app/view/components/base/Dialog.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import EnginePicker from './EnginePicker.vue';
 
 const { lab } = defineProps<{ lab: Lab }>();

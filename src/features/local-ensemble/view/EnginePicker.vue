@@ -2,15 +2,15 @@
 /** Whose servers: embedded, or Apache ZooKeeper's with what was found of it; what is missing is said with where it was looked for. */
 import { CircleCheck, CircleX } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
-import type { ApacheFound, EngineName } from '../../../contract/local-ensemble.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useLocalEnsemblesStore } from '../../stores/local-ensembles.ts';
-import Choices from '../base/Choices.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import LocalPathField from '../base/LocalPathField.vue';
-import Spinner from '../base/Spinner.vue';
+import type { ApacheFound, EngineName } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useLocalEnsemblesStore } from './store.ts';
+import Choices from '../../../app/view/components/base/Choices.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import LocalPathField from '../../../app/view/components/base/LocalPathField.vue';
+import Spinner from '../../../app/view/components/base/Spinner.vue';
 
 const { disabled = false } = defineProps<{ disabled?: boolean | undefined }>();
 const engine = defineModel<EngineName>('engine', { required: true });

@@ -2,16 +2,16 @@
 /** One local ensemble: a click on its name opens it, its menu does the rest; below it, its servers. */
 import { Cog, Ellipsis, FolderOpen, FolderSearch, Link2, Pin, Play, Square, Trash2, X } from '@lucide/vue';
 import { computed } from 'vue';
-import type { Lab } from '../../../contract/local-ensemble.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useAppStore } from '../../stores/app.ts';
-import { useHealthStore } from '../../stores/health.ts';
-import IconButton from '../base/IconButton.vue';
-import Menu from '../base/Menu.vue';
-import Spinner from '../base/Spinner.vue';
-import type { MenuItem } from '../base/menu-item.ts';
-import Button from '../base/Button.vue';
-import HealthLine from '../health/HealthLine.vue';
+import type { Lab } from '../contract.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useAppStore } from '../../../app/view/stores/app.ts';
+import { useHealthStore } from '../../health/view/status-store.ts';
+import IconButton from '../../../app/view/components/base/IconButton.vue';
+import Menu from '../../../app/view/components/base/Menu.vue';
+import Spinner from '../../../app/view/components/base/Spinner.vue';
+import type { MenuItem } from '../../../app/view/components/base/menu-item.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import HealthLine from '../../health/view/HealthLine.vue';
 import StartFailure from './StartFailure.vue';
 import LocalServerRow from './LocalServerRow.vue';
 

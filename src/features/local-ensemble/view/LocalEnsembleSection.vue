@@ -2,17 +2,17 @@
 /** Local servers and ensembles: made with one click, listed with the role of each server. */
 import { Play, Plus, SlidersHorizontal, Waypoints } from '@lucide/vue';
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue';
-import type { Lab, LabOptions } from '../../../contract/local-ensemble.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { DEFAULT_OPTIONS, isSaidInList, useLocalEnsemblesStore } from '../../stores/local-ensembles.ts';
-import { useToastsStore } from '../../stores/toasts.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
-import ConfirmDialog from '../base/ConfirmDialog.vue';
-import Spinner from '../base/Spinner.vue';
-import { useCopy } from '../base/use-copy.ts';
+import type { Lab, LabOptions } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { DEFAULT_OPTIONS, isSaidInList, useLocalEnsemblesStore } from './store.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import ConfirmDialog from '../../../app/view/components/base/ConfirmDialog.vue';
+import Spinner from '../../../app/view/components/base/Spinner.vue';
+import { useCopy } from '../../../app/view/components/base/use-copy.ts';
 import EngineDialog from './EngineDialog.vue';
 import EnsembleCard from './EnsembleCard.vue';
 import NewEnsembleDialog from './NewEnsembleDialog.vue';

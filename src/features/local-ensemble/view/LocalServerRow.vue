@@ -2,12 +2,12 @@
 /** One server of a local ensemble: what it is now, where it listens, and its menu. */
 import { Crown, Ellipsis } from '@lucide/vue';
 import { computed } from 'vue';
-import type { Lab, LabServer } from '../../../contract/local-ensemble.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { useText } from '../../i18n/use-text.ts';
-import Badge from '../base/Badge.vue';
-import IconButton from '../base/IconButton.vue';
-import Menu from '../base/Menu.vue';
+import type { Lab, LabServer } from '../contract.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import Badge from '../../../app/view/components/base/Badge.vue';
+import IconButton from '../../../app/view/components/base/IconButton.vue';
+import Menu from '../../../app/view/components/base/Menu.vue';
 import StartFailure from './StartFailure.vue';
 import { useServerMenu } from './use-server-menu.ts';
 

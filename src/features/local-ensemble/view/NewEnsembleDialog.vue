@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** What a local ensemble is to be like, before it is made. One click without it makes the same with these defaults. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import type { EngineName, LabOptions } from '../../../contract/local-ensemble.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useAppStore } from '../../stores/app.ts';
-import { useLocalEnsemblesStore, DEFAULT_OPTIONS } from '../../stores/local-ensembles.ts';
-import Button from '../base/Button.vue';
-import Checkbox from '../base/Checkbox.vue';
-import Choices from '../base/Choices.vue';
-import Dialog from '../base/Dialog.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import TextField from '../base/TextField.vue';
+import type { EngineName, LabOptions } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useAppStore } from '../../../app/view/stores/app.ts';
+import { useLocalEnsemblesStore, DEFAULT_OPTIONS } from './store.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import Checkbox from '../../../app/view/components/base/Checkbox.vue';
+import Choices from '../../../app/view/components/base/Choices.vue';
+import Dialog from '../../../app/view/components/base/Dialog.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
 import EnginePicker from './EnginePicker.vue';
 import StaysChoice from './StaysChoice.vue';
 

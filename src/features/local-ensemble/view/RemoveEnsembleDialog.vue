@@ -1,16 +1,16 @@
 <script setup lang="ts">
 /** Deletes a local ensemble with its data, once its name has been typed. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import type { Lab } from '../../../contract/local-ensemble.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useLocalEnsemblesStore } from '../../stores/local-ensembles.ts';
-import { useToastsStore } from '../../stores/toasts.ts';
-import Button from '../base/Button.vue';
-import Dialog from '../base/Dialog.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import TextField from '../base/TextField.vue';
+import type { Lab } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useLocalEnsemblesStore } from './store.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import Dialog from '../../../app/view/components/base/Dialog.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
 
 const { lab } = defineProps<{ lab: Lab }>();
 const emit = defineEmits<{ close: [] }>();

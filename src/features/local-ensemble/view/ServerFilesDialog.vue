@@ -2,18 +2,18 @@
 /** The log of a local server as it grows, and its configuration: for reading. */
 import { Copy } from '@lucide/vue';
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import type { LabFiles } from '../../../contract/local-ensemble.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useLocalEnsemblesStore } from '../../stores/local-ensembles.ts';
-import Dialog from '../base/Dialog.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import IconButton from '../base/IconButton.vue';
-import Spinner from '../base/Spinner.vue';
-import Tabs from '../base/Tabs.vue';
-import { useCopy } from '../base/use-copy.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import type { LabFiles } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useLocalEnsemblesStore } from './store.ts';
+import Dialog from '../../../app/view/components/base/Dialog.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import IconButton from '../../../app/view/components/base/IconButton.vue';
+import Spinner from '../../../app/view/components/base/Spinner.vue';
+import Tabs from '../../../app/view/components/base/Tabs.vue';
+import { useCopy } from '../../../app/view/components/base/use-copy.ts';
 
 const { labId, serverId } = defineProps<{ labId: string; serverId: number }>();
 const emit = defineEmits<{ close: [] }>();

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Why a local server failed, small enough for the list of servers; its log is one click away. */
 import { computed } from 'vue';
-import type { Failure } from '../../../contract/shapes.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
-import Button from '../base/Button.vue';
-import ErrorNote from '../base/ErrorNote.vue';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 
 const {
   labId,

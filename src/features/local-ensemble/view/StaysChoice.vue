@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** What becomes of the servers when the app ends, and what that means in full. */
 import { computed } from 'vue';
-import { useText } from '../../i18n/use-text.ts';
-import Choices from '../base/Choices.vue';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import Choices from '../../../app/view/components/base/Choices.vue';
 
 const { disabled = false } = defineProps<{ disabled?: boolean | undefined }>();
 const model = defineModel<boolean>({ required: true });

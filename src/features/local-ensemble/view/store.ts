@@ -2,11 +2,11 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { ApacheFound, EngineName, Lab, LabFiles, LabOptions, LabServer } from '../../contract/local-ensemble.ts';
-import { useText } from '../i18n/use-text.ts';
-import { windowShown } from '../base/window-shown.ts';
-import { backend, failureOf } from './backend.ts';
-import { DEFAULT_LAYOUT, loadLayout, saveLayout } from './layout.ts';
+import type { ApacheFound, EngineName, Lab, LabFiles, LabOptions, LabServer } from '../contract.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { windowShown } from '../../../app/view/base/window-shown.ts';
+import { backend, failureOf } from '../../../app/view/stores/backend.ts';
+import { DEFAULT_LAYOUT, loadLayout, saveLayout } from '../../../app/view/stores/layout.ts';
 
 /** What one click makes. */
 export const DEFAULT_OPTIONS: LabOptions = {

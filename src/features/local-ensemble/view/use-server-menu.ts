@@ -1,13 +1,13 @@
 /** What can be done with one local server: the same on the start page and in the cluster panel. */
 
 import { FileText, Pause, Play, RotateCw, Square, OctagonX } from '@lucide/vue';
-import type { Lab, LabServer } from '../../../contract/local-ensemble.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useAppStore } from '../../stores/app.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
-import { isSaidInList, useLocalEnsemblesStore, type ServerAction } from '../../stores/local-ensembles.ts';
-import { useToastsStore } from '../../stores/toasts.ts';
-import type { MenuItem } from '../base/menu-item.ts';
+import type { Lab, LabServer } from '../contract.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useAppStore } from '../../../app/view/stores/app.ts';
+import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
+import { isSaidInList, useLocalEnsemblesStore, type ServerAction } from './store.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import type { MenuItem } from '../../../app/view/components/base/menu-item.ts';
 
 /** Creates the handler of a menu item. `failureTitle` is shown when the action fails. */
 type HandlerFactory = (action: ServerAction, failureTitle: string) => () => void;

@@ -4,16 +4,16 @@
  * nodes are counted and not listed; what cannot be read is left out.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { NodeValue } from '../../contract/nodes.ts';
-import type { Inhabitant } from '../../contract/overview.ts';
-import { KeeperError } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
-import { joinPath, nodeName } from '../../model/zpath.ts';
-import { recognise } from '../../recipes/recognise.ts';
-import { whoOf } from '../../recipes/who.ts';
-import { NameList } from '../../transfer/walk/name-list.ts';
-import type { Source } from '../sources/source.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { NodeValue } from '../../../app/contract/nodes.ts';
+import type { Inhabitant } from '../contract.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import type { Stat } from '../../../core/model/stat.ts';
+import { joinPath, nodeName } from '../../../core/model/zpath.ts';
+import { recognise } from '../../../core/recipes/recognise.ts';
+import { whoOf } from '../../../core/recipes/who.ts';
+import { NameList } from '../../../core/transfer/walk/name-list.ts';
+import type { Source } from '../../../app/service/sources/source.ts';
 import { inNamespaces } from './namespaces.ts';
 import { PRODUCTS, WELL_KNOWN } from './well-known.ts';
 

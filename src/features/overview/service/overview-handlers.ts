@@ -1,11 +1,11 @@
 /** Answers what an open connection or file is used for. */
 
-import { BOUNDS, Reader } from '../../lenses/kit/reader.ts';
-import { ProductOwnership } from '../../lenses/ownership.ts';
-import type { HandlersOf } from '../context.ts';
-import { fileForLenses } from '../lenses/lens-source.ts';
-import { loadLenses, type LensFolder } from '../lenses/shelf.ts';
-import type { Sources } from '../sources/sources.ts';
+import { BOUNDS, Reader } from '../../lenses/core/kit/reader.ts';
+import { ProductOwnership } from '../../lenses/core/ownership.ts';
+import type { HandlersOf } from '../../../app/service/context.ts';
+import { fileForLenses } from '../../lenses/service/lens-source.ts';
+import { loadLenses, type LensFolder } from '../../lenses/service/shelf.ts';
+import type { Sources } from '../../../app/service/sources/sources.ts';
 import { findInhabitants } from './inhabitants.ts';
 
 export const overviewHandlers = (

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** One thing of the overview, which leads to its node. */
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../core/model/visible-text.ts';
 
 const { path = null, fresh = false } = defineProps<{
   path?: string | null;

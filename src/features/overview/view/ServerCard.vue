@@ -2,17 +2,17 @@
 /** One server: its role, how quick it answers, and, where it runs here, what can be done with it. */
 import { Ellipsis } from '@lucide/vue';
 import { computed } from 'vue';
-import type { ServerStatus } from '../../../contract/cluster.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useHealthStore } from '../../stores/health.ts';
-import { useLocalEnsemblesStore } from '../../stores/local-ensembles.ts';
-import { sessionsAt } from '../../stores/overview.ts';
-import IconButton from '../base/IconButton.vue';
-import Menu from '../base/Menu.vue';
-import Term from '../base/Term.vue';
-import { useHealthText } from '../health/use-health-text.ts';
-import { useServerMenu } from '../local-ensemble/use-server-menu.ts';
+import type { ServerStatus } from '../../../app/contract/cluster.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useHealthStore } from '../../health/view/status-store.ts';
+import { useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
+import { sessionsAt } from './store.ts';
+import IconButton from '../../../app/view/components/base/IconButton.vue';
+import Menu from '../../../app/view/components/base/Menu.vue';
+import Term from '../../../app/view/components/base/Term.vue';
+import { useHealthText } from '../../health/view/use-health-text.ts';
+import { useServerMenu } from '../../local-ensemble/view/use-server-menu.ts';
 
 const { server, profileId } = defineProps<{ server: ServerStatus; profileId: string }>();
 const { t, count } = useText();

@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** What is odd in what the overview has read anyway; nothing where nothing is. */
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { AVAILABILITY_RULES } from '../../../monitoring/rules/rules.ts';
-import { wordFinding } from '../../i18n/monitoring-text.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { useHealthStore } from '../../stores/health.ts';
-import { subjectOf, useLensesStore } from '../../stores/lenses.ts';
-import { useOverviewStore } from '../../stores/overview.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import { useHealthText } from '../health/use-health-text.ts';
-import { worded } from '../lenses/lens-text.ts';
-import { usePasswordDoubt } from '../node/use-password-doubt.ts';
-import FindingRow from '../view/FindingRow.vue';
+import { visible } from '../../../core/model/visible-text.ts';
+import { AVAILABILITY_RULES } from '../../health/core/rules/rules.ts';
+import { wordFinding } from '../../health/view/monitoring-text.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useHealthStore } from '../../health/view/status-store.ts';
+import { subjectOf, useLensesStore } from '../../lenses/view/store.ts';
+import { useOverviewStore } from './store.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import { useHealthText } from '../../health/view/use-health-text.ts';
+import { worded } from '../../lenses/view/lens-text.ts';
+import { usePasswordDoubt } from '../../../app/view/components/node/use-password-doubt.ts';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import { heldForGood } from './odd-holders.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();

@@ -1,7 +1,7 @@
 /** How certain a row of the Overview is. Pure. */
 
-import { weakestConfidence, type Confidence } from '../../../model/confidence.ts';
-import type { Inhabitant } from '../../stores/overview.ts';
+import { weakestConfidence, type Confidence } from '../../../core/model/confidence.ts';
+import type { Inhabitant } from './store.ts';
 
 export function rateInhabitant(one: Inhabitant): Confidence {
   if (one.kind === 'locks') return weakestConfidence(one.locks.map(({ holder }) => holder.confidence));

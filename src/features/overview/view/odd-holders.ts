@@ -1,8 +1,8 @@
 /** Who holds a lock or leads by a node that outlives its client. Pure. */
 
-import type { Confidence } from '../../../model/confidence.ts';
-import { joinPath } from '../../../model/zpath.ts';
-import type { Inhabitant } from '../../stores/overview.ts';
+import type { Confidence } from '../../../core/model/confidence.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
+import type { Inhabitant } from './store.ts';
 
 /** The locks and elections whose holder is persistent, each as certain as its recipe. */
 export function heldForGood(inhabitants: readonly Inhabitant[]): { path: string; confidence: Confidence }[] {

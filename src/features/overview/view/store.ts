@@ -2,13 +2,13 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
-import type { Inhabitant } from '../../contract/overview.ts';
-import type { Failure } from '../../contract/shapes.ts';
-import { windowShown } from '../base/window-shown.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
-import { useConnectionsStore } from './connections.ts';
+import type { Inhabitant } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { windowShown } from '../../../app/view/base/window-shown.ts';
+import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
-export type { Inhabitant } from '../../contract/overview.ts';
+export type { Inhabitant } from '../contract.ts';
 
 export interface OverviewFacts {
   readonly inhabitants: readonly Inhabitant[] | null;

@@ -1,7 +1,7 @@
 /** What lives in an ensemble, in words: one line for each. */
 
-import { useText } from '../../i18n/use-text.ts';
-import type { Inhabitant } from '../../stores/overview.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import type { Inhabitant } from './store.ts';
 
 export interface InhabitantText {
   readonly nameOf: (one: Inhabitant) => string;

@@ -3,18 +3,18 @@
  * Must hold: it has a session while it waits or has something, and none otherwise; what it once had never comes back.
  */
 
-import type { Clock } from '../../base/clock.ts';
-import type { Random } from '../../base/random.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ClientState, ZooKeeper } from '../../client/api.ts';
-import type { PracticeClient } from '../../contract/practice.ts';
-import type { Id } from '../../model/acl.ts';
-import { CancelledError, SessionExpiredError, UsageError } from '../../model/errors.ts';
-import { changed } from '../../recipes/client/changed.ts';
-import { reading, type Parts } from '../../recipes/client/steady.ts';
-import { createCancel, pause, type CancelSource } from '../../tasks/cancel.ts';
-import { toFailure } from '../failure.ts';
-import { readInheritedAcl } from '../nodes/ancestors.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { Random } from '../../../core/base/random.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ClientState, ZooKeeper } from '../../../core/client/api.ts';
+import type { PracticeClient } from '../contract.ts';
+import type { Id } from '../../../core/model/acl.ts';
+import { CancelledError, SessionExpiredError, UsageError } from '../../../core/model/errors.ts';
+import { changed } from '../../../core/recipes/client/changed.ts';
+import { reading, type Parts } from '../../../core/recipes/client/steady.ts';
+import { createCancel, pause, type CancelSource } from '../../../core/tasks/cancel.ts';
+import { toFailure } from '../../../app/service/failure.ts';
+import { readInheritedAcl } from '../../../app/service/nodes/ancestors.ts';
 import { TAKE, type LastingRecipe, type Taken } from './taking.ts';
 
 const LOOK_AGAIN_MS = 1_000;

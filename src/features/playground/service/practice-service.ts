@@ -3,15 +3,15 @@
  * Must hold: nothing of it reaches an ensemble that is not marked as local; all ends with the connection, and with the app.
  */
 
-import { encodeUtf8 } from '../../base/text.ts';
-import { PRACTICE_SESSIONS_MAX, type PracticeClient } from '../../contract/practice.ts';
-import { UsageError } from '../../model/errors.ts';
-import { count } from '../../recipes/client/counter.ts';
-import { openQueue } from '../../recipes/client/queue.ts';
-import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import type { HandlersOf, Tell } from '../context.ts';
-import { endpointSourceOf, type SessionParts } from '../transfer/job-sessions.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
+import { PRACTICE_SESSIONS_MAX, type PracticeClient } from '../contract.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { count } from '../../../core/recipes/client/counter.ts';
+import { openQueue } from '../../../core/recipes/client/queue.ts';
+import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
+import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
+import type { HandlersOf, Tell } from '../../../app/service/context.ts';
+import { endpointSourceOf, type SessionParts } from '../../../app/service/jobs/job-sessions.ts';
 import { Participant, type Session } from './participant.ts';
 
 /** Long enough to see that a crashed client is waited for, short enough to see what comes then. */

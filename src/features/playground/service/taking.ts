@@ -1,16 +1,16 @@
 /** What each recipe is to one who tries it: how it is asked for, what one has then, and how it is given back. */
 
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import type { LASTING_RECIPES, PracticeWho } from '../../contract/practice.ts';
-import { UsageError } from '../../model/errors.ts';
-import { nodeName, parentPath } from '../../model/zpath.ts';
-import { changed } from '../../recipes/client/changed.ts';
-import { joinLine } from '../../recipes/client/lock.ts';
-import type { Place } from '../../recipes/client/place.ts';
-import { openQueue } from '../../recipes/client/queue.ts';
-import { register } from '../../recipes/client/registration.ts';
-import type { Parts } from '../../recipes/client/steady.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { LASTING_RECIPES, PracticeWho } from '../contract.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { nodeName, parentPath } from '../../../core/model/zpath.ts';
+import { changed } from '../../../core/recipes/client/changed.ts';
+import { joinLine } from '../../../core/recipes/client/lock.ts';
+import type { Place } from '../../../core/recipes/client/place.ts';
+import { openQueue } from '../../../core/recipes/client/queue.ts';
+import { register } from '../../../core/recipes/client/registration.ts';
+import type { Parts } from '../../../core/recipes/client/steady.ts';
 
 export type LastingRecipe = (typeof LASTING_RECIPES)[number];
 

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** One of the two who take part: how it stands, by which node and session, and what it can do now. */
 import { computed, ref } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { usePracticeStore, type PracticeRecipe, type PracticeWho } from '../../stores/practice.ts';
-import { useToastsStore } from '../../stores/toasts.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
-import ErrorNote from '../base/ErrorNote.vue';
+import { visible } from '../../../core/model/visible-text.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { usePracticeStore, type PracticeRecipe, type PracticeWho } from './store.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import { isAtIt } from './practice-words.ts';
 
 const { connectionId, who, recipe, path, canBegin, nowMs } = defineProps<{

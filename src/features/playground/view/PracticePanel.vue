@@ -4,14 +4,14 @@
  * the views and the tree above show meanwhile what that does.
  */
 import { computed, onMounted } from 'vue';
-import { readVisible, visible } from '../../../model/visible-text.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { usePathProblem } from '../../i18n/use-path-problem.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { CLIENTS, RECIPES, usePracticeStore } from '../../stores/practice.ts';
-import Select from '../base/Select.vue';
-import TextField from '../base/TextField.vue';
-import { useSeconds } from '../base/use-seconds.ts';
+import { readVisible, visible } from '../../../core/model/visible-text.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { usePathProblem } from '../../../app/view/i18n/use-path-problem.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { CLIENTS, RECIPES, usePracticeStore } from './store.ts';
+import Select from '../../../app/view/components/base/Select.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
+import { useSeconds } from '../../../app/view/components/base/use-seconds.ts';
 import ClientCard from './ClientCard.vue';
 import { explanation, isAtIt } from './practice-words.ts';
 

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The way from a view to trying out what it shows; there on local ensembles alone. */
 import { computed } from 'vue';
-import { useText } from '../../i18n/use-text.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { usePracticeStore } from '../../stores/practice.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { usePracticeStore } from './store.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import Button from '../../../app/view/components/base/Button.vue';
 import { mayPractise } from './may-practise.ts';
 
 const { connectionId, recipe } = defineProps<{ connectionId: string; recipe: 'lock' | 'service' }>();

@@ -1,7 +1,7 @@
 /** What is seen at this moment, as a message: from what is tried, and how the two clients stand. */
 
-import type { MessageKey } from '../../i18n/i18n.ts';
-import type { PracticeClient, PracticeRecipe } from '../../stores/practice.ts';
+import type { MessageKey } from '../../../app/view/i18n/i18n.ts';
+import type { PracticeClient, PracticeRecipe } from './store.ts';
 
 /** @param states of both, in any order; who has not begun may be left out */
 export function explanation(recipe: PracticeRecipe, states: readonly PracticeClient['state'][]): MessageKey {

@@ -7,12 +7,12 @@ import {
   type PracticeClient,
   type PracticeRecipe,
   type PracticeWho,
-} from '../../contract/practice.ts';
-import { backend } from './backend.ts';
-import { useConnectionsStore } from './connections.ts';
+} from '../contract.ts';
+import { backend } from '../../../app/view/stores/backend.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
-export { PRACTICE_CLIENTS as CLIENTS, PRACTICE_RECIPES as RECIPES } from '../../contract/practice.ts';
-export type { PracticeClient, PracticeRecipe, PracticeWho } from '../../contract/practice.ts';
+export { PRACTICE_CLIENTS as CLIENTS, PRACTICE_RECIPES as RECIPES } from '../contract.ts';
+export type { PracticeClient, PracticeRecipe, PracticeWho } from '../contract.ts';
 
 /** What is had for a time. */
 export type LastingRecipe = Exclude<PracticeRecipe, 'counter'>;

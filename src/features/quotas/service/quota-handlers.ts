@@ -1,15 +1,15 @@
 /** Quotas, read and written as zkCli's `listquota`, `setquota` and `delquota` do: servers check nothing of it. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { MultiOp, ZooKeeper } from '../../client/api.ts';
-import { Op } from '../../client/op.ts';
-import { isThere } from '../../client/presence.ts';
-import type { Params, Result } from '../../contract/contract.ts';
-import type { Quota } from '../../contract/quotas.ts';
-import { asCommand } from '../../model/as-command.ts';
-import { UnsupportedError } from '../../model/capabilities.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { isAnswer, KeeperError, UsageError } from '../../model/errors.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { MultiOp, ZooKeeper } from '../../../core/client/api.ts';
+import { Op } from '../../../core/client/op.ts';
+import { isThere } from '../../../core/client/presence.ts';
+import type { Params, Result } from '../../../app/contract/contract.ts';
+import type { Quota } from '../contract.ts';
+import { asCommand } from '../../../core/model/as-command.ts';
+import { UnsupportedError } from '../../../core/model/capabilities.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { isAnswer, KeeperError, UsageError } from '../../../core/model/errors.ts';
 import {
   formatQuota,
   limitedPath,
@@ -19,15 +19,15 @@ import {
   QUOTA_ROOT,
   quotaStats,
   statsPath,
-} from '../../model/quota-nodes.ts';
-import { joinPath, pathLineage, topOf } from '../../model/zpath.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import type { HandlersOf } from '../context.ts';
-import type { Journal } from '../history/journal.ts';
-import type { Kept } from '../history/keep.ts';
-import { prepareTransaction, sendRecordedMulti } from '../history/record-multi.ts';
+} from '../../../core/model/quota-nodes.ts';
+import { joinPath, pathLineage, topOf } from '../../../core/model/zpath.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
+import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
+import type { HandlersOf } from '../../../app/service/context.ts';
+import type { Journal } from '../../../app/service/history/journal.ts';
+import type { Kept } from '../../../app/service/history/keep.ts';
+import { prepareTransaction, sendRecordedMulti } from '../../../app/service/history/record-multi.ts';
 
 /** Folders below /zookeeper/quota that one look lists. */
 export const QUOTA_FOLDERS_MAX = 500;

@@ -1,23 +1,23 @@
 <script setup lang="ts">
 /** The quota of one node: soft and hard limits on the nodes and bytes of its subtree, beside what is used. */
 import { computed, reactive, ref, shallowRef, watch } from 'vue';
-import type { QuotaLimits } from '../../../contract/quotas.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { COUNTS, readAmount, SIZES } from '../../../filter/amounts.ts';
-import { isTyped, visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
-import { useQuotas } from '../../stores/quotas.ts';
-import { useToastsStore } from '../../stores/toasts.ts';
-import Button from '../base/Button.vue';
-import Dialog from '../base/Dialog.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import TextField from '../base/TextField.vue';
-import { useNodeAccess } from '../node/use-node-access.ts';
-import FindingRow from '../view/FindingRow.vue';
+import type { QuotaLimits } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { COUNTS, readAmount, SIZES } from '../../../core/filter/amounts.ts';
+import { isTyped, visible } from '../../../core/model/visible-text.ts';
+import { nodeName } from '../../../core/model/zpath.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
+import { useQuotas } from './store.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import Dialog from '../../../app/view/components/base/Dialog.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
+import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
 const FIELDS = { count: 'count', countHardLimit: 'count', bytes: 'bytes', byteHardLimit: 'bytes' } as const;
 type Key = keyof QuotaLimits;

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 /** The quotas that concern a subtree, each with its use; a row opens it to be edited. */
 import { computed } from 'vue';
-import type { Quota } from '../../../contract/quotas.ts';
-import { mayHaveQuota } from '../../../model/quota-nodes.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { isWithin } from '../../../model/zpath.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
-import { useQuotas } from '../../stores/quotas.ts';
-import ErrorNote from '../base/ErrorNote.vue';
-import DataTable from '../view/DataTable.vue';
-import ShareBar from '../view/ShareBar.vue';
-import type { Column } from '../view/table-rows.ts';
+import type { Quota } from '../contract.ts';
+import { mayHaveQuota } from '../../../core/model/quota-nodes.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
+import { useQuotas } from './store.ts';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import DataTable from '../../../app/view/components/patterns/DataTable.vue';
+import ShareBar from '../../../app/view/components/patterns/ShareBar.vue';
+import type { Column } from '../../../app/view/components/patterns/table-rows.ts';
 import { QUOTA_MEASURES, useOf, type QuotaMeasure } from './quota-use.ts';
 
 const { connectionId, path, selected } = defineProps<{ connectionId: string; path: string; selected: string | null }>();

@@ -1,6 +1,6 @@
 /** How much of a quota is used. */
 
-import type { Quota } from '../../../contract/quotas.ts';
+import type { Quota } from '../contract.ts';
 
 export const QUOTA_MEASURES = ['count', 'bytes'] as const;
 export type QuotaMeasure = (typeof QUOTA_MEASURES)[number];

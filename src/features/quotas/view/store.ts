@@ -1,10 +1,10 @@
 /** The quotas above, at and below a path, for whoever shows them. */
 
 import { ref, shallowReactive, watch } from 'vue';
-import type { Quota, QuotaLimits } from '../../contract/quotas.ts';
-import type { Failure } from '../../contract/shapes.ts';
-import { backend, failureOf } from './backend.ts';
-import { abilitiesOf, useConnectionsStore } from './connections.ts';
+import type { Quota, QuotaLimits } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { backend, failureOf } from '../../../app/view/stores/backend.ts';
+import { abilitiesOf, useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
 /** Grows with each write from this window: all who show quotas read them again. */
 const writes = ref(0);

@@ -1,13 +1,13 @@
 /** `find` and `du`: what was asked for, and how it is written. */
 
 import { InvalidArgumentError, type Command } from 'commander';
-import { WORDS } from '../../../filter/filter.ts';
-import { FIND_OPTIONS, joinFilter } from '../../../filter/find-options.ts';
-import { namesConnection } from '../access/access-options.ts';
-import { lookTextOf, sharedOptions, type LookText } from '../look/command.ts';
-import { readPath, readRate } from '../transfer/arguments.ts';
-import type { Environment } from '../transfer/commands.ts';
-import { SAVED } from '../transfer/typed-command.ts';
+import { WORDS } from '../../../core/filter/filter.ts';
+import { FIND_OPTIONS, joinFilter } from '../../../core/filter/find-options.ts';
+import { namesConnection } from '../../../app/cli/access/access-options.ts';
+import { lookTextOf, sharedOptions, type LookText } from '../../sessions/cli/command.ts';
+import { readPath, readRate } from '../../../app/cli/arguments.ts';
+import type { Environment } from '../../transfer/cli/commands.ts';
+import { SAVED } from '../../transfer/cli/typed-command.ts';
 
 export const SEARCH_VERBS = ['find', 'du'] as const;
 

@@ -1,12 +1,12 @@
 /** What `find` and `du` print. */
 
-import type { Bulk, Hit, SpaceReport, WalkCounts } from '../../../contract/search.ts';
-import type { Filter } from '../../../filter/filter.ts';
-import { parseFilter } from '../../../filter/parse-filter.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { jsonLine } from '../look/json.ts';
-import { table } from '../look/text.ts';
-import { bytesText, countText, nodesText } from '../transfer/text-format.ts';
+import type { Bulk, Hit, SpaceReport, WalkCounts } from '../contract.ts';
+import type { Filter } from '../../../core/filter/filter.ts';
+import { parseFilter } from '../../../core/filter/parse-filter.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { jsonLine } from '../../../app/cli/json.ts';
+import { table } from '../../sessions/cli/text.ts';
+import { bytesText, countText, nodesText } from '../../../app/cli/text-format.ts';
 import type { DuTask } from './command.ts';
 
 /** All of several filters, below a path. @returns the message, which points at the place, where one cannot be read */

@@ -1,14 +1,14 @@
 /** The nodes that fit a filter, told as they are found. Must hold: a value is read only where name, stat and ACL do not decide. */
 
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
-import type { Hit } from '../../contract/search.ts';
-import { conditionsOf, readsValues, type Filter } from '../../filter/filter.ts';
-import { mayLeadTo, placeIn, rootOf, verdictOn, type Candidate, type Circumstances } from '../../filter/matcher.ts';
-import { UsageError } from '../../model/errors.ts';
-import { absolutePath } from '../../transfer/order.ts';
-import { isLeft, type LeftHead } from '../../transfer/source.ts';
-import { UNPACKED_AMONG_MANY_BYTES_MAX } from '../../values/open-value.ts';
-import { valueText } from '../../values/value-text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import type { Hit } from '../contract.ts';
+import { conditionsOf, readsValues, type Filter } from '../../../core/filter/filter.ts';
+import { mayLeadTo, placeIn, rootOf, verdictOn, type Candidate, type Circumstances } from '../../../core/filter/matcher.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { absolutePath } from '../../../core/transfer/order.ts';
+import { isLeft, type LeftHead } from '../../../core/transfer/source.ts';
+import { UNPACKED_AMONG_MANY_BYTES_MAX } from '../../../core/values/open-value.ts';
+import { valueText } from '../../../core/values/value-text.ts';
 import { noteUnreadable, visitAll, type Walking } from './ground.ts';
 
 /** Characters of each part of an excerpt. */

@@ -1,17 +1,17 @@
 /** What a search or a measuring goes over: an ensemble or a file, at the pace that a person sets. */
 
-import type { WalkCounts } from '../../contract/search.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError, UsageError } from '../../model/errors.ts';
-import { throwIfCancelled } from '../../tasks/cancel.ts';
-import type { Control } from '../../transfer/control.ts';
-import type { Endpoint } from '../../transfer/endpoint.ts';
-import { checkFile } from '../../transfer/format/open.ts';
-import { absolutePath, relativePath } from '../../transfer/order.ts';
-import type { ExportInput, TransferTools } from '../../transfer/ports.ts';
-import { partOf } from '../../transfer/read-side.ts';
-import { isLeft, type SourceEntry } from '../../transfer/source.ts';
-import { LiveWalk, type WalkOptions } from '../../transfer/walk/live-walk.ts';
+import type { WalkCounts } from '../contract.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError, UsageError } from '../../../core/model/errors.ts';
+import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
+import type { Control } from '../../../core/transfer/control.ts';
+import type { Endpoint } from '../../../core/transfer/endpoint.ts';
+import { checkFile } from '../../../core/transfer/format/open.ts';
+import { absolutePath, relativePath } from '../../../core/transfer/order.ts';
+import type { ExportInput, TransferTools } from '../../../core/transfer/ports.ts';
+import { partOf } from '../../../core/transfer/read-side.ts';
+import { isLeft, type SourceEntry } from '../../../core/transfer/source.ts';
+import { LiveWalk, type WalkOptions } from '../../../core/transfer/walk/live-walk.ts';
 
 const UNREADABLE_NAMED_MAX = 20;
 

@@ -1,14 +1,14 @@
 /** A node knows the session of its owner; only servers know from which machine that is connected. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { conditionsOf, type Filter } from '../../filter/filter.ts';
-import type { Circumstances } from '../../filter/matcher.ts';
-import { UsageError } from '../../model/errors.ts';
-import { ipMatches } from '../../model/ip-address.ts';
-import { splitAddress } from '../../model/server-names.ts';
-import { askClients } from '../sessions/ask-clients.ts';
-import type { Asking } from '../sessions/asking.ts';
-import { connectionsBySession } from '../sessions/find-sessions.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { conditionsOf, type Filter } from '../../../core/filter/filter.ts';
+import type { Circumstances } from '../../../core/filter/matcher.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { ipMatches } from '../../../core/model/ip-address.ts';
+import { splitAddress } from '../../../core/model/server-names.ts';
+import { askClients } from '../../sessions/service/ask-clients.ts';
+import type { Asking } from '../../sessions/service/asking.ts';
+import { connectionsBySession } from '../../sessions/service/find-sessions.ts';
 
 /**
  * The sessions of the machines that a filter names. Nobody is asked where it names none.

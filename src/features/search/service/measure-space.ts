@@ -1,9 +1,9 @@
 /** What fills a tree, by the stats of all its nodes. Must hold: no value is read; memory holds the open folders and the largest few. */
 
-import { encodeUtf8 } from '../../base/text.ts';
-import type { Bulk, SpaceReport, Subtree, WalkCounts } from '../../contract/search.ts';
-import { nodeName, parentPath } from '../../model/zpath.ts';
-import { isLeft } from '../../transfer/source.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
+import type { Bulk, SpaceReport, Subtree, WalkCounts } from '../contract.ts';
+import { nodeName, parentPath } from '../../../core/model/zpath.ts';
+import { isLeft } from '../../../core/transfer/source.ts';
 import { noteUnreadable, visitAll, type Walking } from './ground.ts';
 
 /** By bytes, and as many by nodes. */

@@ -3,15 +3,15 @@
  * Must hold: the requests are bounded whatever the tree is like. One large node among many small ones may be missed.
  */
 
-import { below, shuffled, type Random } from '../../base/random.ts';
-import type { SpaceReport } from '../../contract/search.ts';
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError } from '../../model/errors.ts';
-import { joinPath } from '../../model/zpath.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import type { Endpoint } from '../../transfer/endpoint.ts';
-import { isSystemPath } from '../../transfer/rules.ts';
-import { NodeReader } from '../../transfer/walk/node-reader.ts';
+import { below, shuffled, type Random } from '../../../core/base/random.ts';
+import type { SpaceReport } from '../contract.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import type { Endpoint } from '../../../core/transfer/endpoint.ts';
+import { isSystemPath } from '../../../core/transfer/rules.ts';
+import { NodeReader } from '../../../core/transfer/walk/node-reader.ts';
 import { noteUnreadable, type Walking } from './ground.ts';
 import { addChild, measured, measureSpace, SpaceTally, type Measured } from './measure-space.ts';
 

@@ -1,13 +1,13 @@
 /** The tree of a data directory as what a search goes over: read in place, without a session. */
 
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError } from '../../model/errors.ts';
-import { joinPath } from '../../model/zpath.ts';
-import { kindOfOwner } from '../../offline/life.ts';
-import type { PastTree } from '../../offline/past-tree.ts';
-import { relativePath } from '../../transfer/order.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
-import type { NodeRecord } from '../../transfer/record.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
+import { kindOfOwner } from '../../data-dir/core/life.ts';
+import type { PastTree } from '../../data-dir/core/past-tree.ts';
+import { relativePath } from '../../../core/transfer/order.ts';
+import type { TransferTools } from '../../../core/transfer/ports.ts';
+import type { NodeRecord } from '../../../core/transfer/record.ts';
 import type { Ground } from './ground.ts';
 
 const BATCH_NODES = 512;

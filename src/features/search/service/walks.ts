@@ -1,20 +1,20 @@
 /** Searches and measurings of open sources: each in a session of its own, so that browsing is not slowed, and ended with its view. */
 
-import { onCancel, type CancelSignal } from '../../base/signal.ts';
-import type { Params } from '../../contract/contract.ts';
-import { HITS_MAX, noCounts, type Hit } from '../../contract/search.ts';
-import type { TransferSide } from '../../contract/transfer.ts';
-import { parseFilter } from '../../filter/parse-filter.ts';
-import { isAnswer, UsageError } from '../../model/errors.ts';
-import { createThrottle } from '../../tasks/throttle.ts';
-import { Control } from '../../transfer/control.ts';
-import { Endpoint } from '../../transfer/endpoint.ts';
-import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { HandlersOf, Tell } from '../context.ts';
-import type { AskServer, Ports } from '../ports.ts';
-import { askingOf } from '../sessions/asking.ts';
-import type { Sources } from '../sources/sources.ts';
-import { endpointSourceOf, type SessionParts } from '../transfer/job-sessions.ts';
+import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
+import type { Params } from '../../../app/contract/contract.ts';
+import { HITS_MAX, noCounts, type Hit } from '../contract.ts';
+import type { TransferSide } from '../../../app/contract/jobs.ts';
+import { parseFilter } from '../../../core/filter/parse-filter.ts';
+import { isAnswer, UsageError } from '../../../core/model/errors.ts';
+import { createThrottle } from '../../../core/tasks/throttle.ts';
+import { Control } from '../../../core/transfer/control.ts';
+import { Endpoint } from '../../../core/transfer/endpoint.ts';
+import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
+import type { HandlersOf, Tell } from '../../../app/service/context.ts';
+import type { AskServer, Ports } from '../../../app/service/ports.ts';
+import { askingOf } from '../../sessions/service/asking.ts';
+import type { Sources } from '../../../app/service/sources/sources.ts';
+import { endpointSourceOf, type SessionParts } from '../../../app/service/jobs/job-sessions.ts';
 import { findNodes } from './find-nodes.ts';
 import { fileGround, liveGround, type Ground, type Walking } from './ground.ts';
 import { sessionsOfMachines } from './machines.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A filter with its own words in the accent, and what is wrong in it underlined. */
 import { computed } from 'vue';
-import { parseFilter } from '../../../filter/parse-filter.ts';
+import { parseFilter } from '../../../core/filter/parse-filter.ts';
 
 const { text, judged = false } = defineProps<{ text: string; judged?: boolean | undefined }>();
 

@@ -2,21 +2,21 @@
 /** What was found: sorted by its heads, under its parents if wished. A click opens a node; on its box, or with a key held, it chooses. */
 import { ChevronDown, ChevronRight, Zap } from '@lucide/vue';
 import { computed, ref, shallowRef } from 'vue';
-import type { Hit } from '../../../contract/search.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
-import { NONE_CHOSEN, toggled, type ChosenRows } from '../../base/chosen-rows.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useAppStore } from '../../stores/app.ts';
-import type { MenuAction } from '../base/menu-item.ts';
-import RowList from '../base/RowList.vue';
-import ChoiceBox from '../view/ChoiceBox.vue';
-import { toShow } from '../view/marked-text.ts';
-import MarkedText from '../view/MarkedText.vue';
-import SortButton from '../view/SortButton.vue';
-import { directionOf, nextOrder, type Order } from '../view/table-rows.ts';
-import { pressOnChosen, useChosenRows } from '../view/use-chosen-rows.ts';
+import type { Hit } from '../contract.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { nodeName } from '../../../core/model/zpath.ts';
+import { NONE_CHOSEN, toggled, type ChosenRows } from '../../../app/view/base/chosen-rows.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useAppStore } from '../../../app/view/stores/app.ts';
+import type { MenuAction } from '../../../app/view/components/base/menu-item.ts';
+import RowList from '../../../app/view/components/base/RowList.vue';
+import ChoiceBox from '../../../app/view/components/patterns/ChoiceBox.vue';
+import { toShow } from '../../../app/view/components/patterns/marked-text.ts';
+import MarkedText from '../../../app/view/components/patterns/MarkedText.vue';
+import SortButton from '../../../app/view/components/patterns/SortButton.vue';
+import { directionOf, nextOrder, type Order } from '../../../app/view/components/patterns/table-rows.ts';
+import { pressOnChosen, useChosenRows } from '../../../app/view/components/patterns/use-chosen-rows.ts';
 import { byParent, HIT_COLUMNS, sortedHits, type HitRow } from './hit-rows.ts';
 
 const ROW_PX = 30;

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** What a search will cost, before anything is read for it. */
 import { computed, ref, watch } from 'vue';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { GENTLE_RATE, type Walk } from '../../stores/walk.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { GENTLE_RATE, type Walk } from './walk.ts';
 
 const ASK_AFTER_MS = 400;
 

@@ -2,14 +2,14 @@
 /** The field for a filter (the ARIA combobox pattern): Tab takes what is offered, Enter starts, a mistake is underlined and said. */
 import { Search } from '@lucide/vue';
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
-import { WORDS, type Word } from '../../../filter/filter.ts';
-import { offersFor } from '../../../filter/offers.ts';
-import type { FilterProblem } from '../../../filter/problem.ts';
-import { asToken } from '../../../filter/tokens.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { useText } from '../../i18n/use-text.ts';
-import Button from '../base/Button.vue';
-import { useCompletion } from '../workbench/use-completion.ts';
+import { WORDS, type Word } from '../../../core/filter/filter.ts';
+import { offersFor } from '../../../core/filter/offers.ts';
+import type { FilterProblem } from '../../../core/filter/problem.ts';
+import { asToken } from '../../../core/filter/tokens.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import { useCompletion } from '../../../app/view/components/workbench/use-completion.ts';
 import FilterText from './FilterText.vue';
 
 const PATHS_MAX = 12;

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Before a search: filters of lately, those that are often asked, and the words. They fill the field, and do not run. */
 import { computed } from 'vue';
-import { WORDS, type Word } from '../../../filter/filter.ts';
-import { useText } from '../../i18n/use-text.ts';
+import { WORDS, type Word } from '../../../core/filter/filter.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
 import FilterText from './FilterText.vue';
 
 const OFTEN = {

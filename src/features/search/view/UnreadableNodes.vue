@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** What a walk could not look into: counted and named, never hidden. */
-import type { WalkCounts } from '../../../contract/search.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useTreeStore } from '../../stores/tree.ts';
-import FindingRow from '../view/FindingRow.vue';
+import type { WalkCounts } from '../contract.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useTreeStore } from '../../../app/view/stores/tree.ts';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
 const NAMED_MAX = 4;
 

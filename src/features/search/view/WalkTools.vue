@@ -2,11 +2,11 @@
 /** The hand on a search or a measuring: its pace, and while it is under way pause and stop. */
 import { Pause, Play } from '@lucide/vue';
 import { computed } from 'vue';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { GENTLE_RATE, type Walk } from '../../stores/walk.ts';
-import Button from '../base/Button.vue';
-import Switch from '../base/Switch.vue';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { GENTLE_RATE, type Walk } from './walk.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import Switch from '../../../app/view/components/base/Switch.vue';
 
 const { walk } = defineProps<{ walk: Walk }>();
 const { t } = useText();

@@ -1,12 +1,12 @@
 /** Hits as the rows of their table, and as a file. */
 
-import type { Hit } from '../../../contract/search.ts';
-import { conditionsOf, type Filter } from '../../../filter/filter.ts';
-import { escaped } from '../../../filter/text-pattern.ts';
-import { parentPath } from '../../../model/zpath.ts';
-import { formatId } from '../../../model/zxid.ts';
-import type { Found } from '../../stores/dialogs.ts';
-import { inGroups, type Group, type Order } from '../view/table-rows.ts';
+import type { Hit } from '../contract.ts';
+import { conditionsOf, type Filter } from '../../../core/filter/filter.ts';
+import { escaped } from '../../../core/filter/text-pattern.ts';
+import { parentPath } from '../../../core/model/zpath.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import type { Found } from '../../../app/view/stores/dialogs.ts';
+import { inGroups, type Group, type Order } from '../../../app/view/components/patterns/table-rows.ts';
 
 export const HIT_COLUMNS = ['path', 'dataLength', 'numChildren', 'mtime', 'version'] as const;
 export type HitRow = Hit | Group<Hit>;

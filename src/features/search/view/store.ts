@@ -2,11 +2,11 @@
 
 import { defineStore } from 'pinia';
 import { effectScope, markRaw, shallowReactive, watch } from 'vue';
-import type { Hit, SpaceReport } from '../../contract/search.ts';
-import { backend } from './backend.ts';
-import { useConnectionsStore } from './connections.ts';
+import type { Hit, SpaceReport } from '../contract.ts';
+import { backend } from '../../../app/view/stores/backend.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { Walk } from './walk.ts';
-import { useWorkbenchStore } from './workbench.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
 const LATELY_MAX = 8;
 

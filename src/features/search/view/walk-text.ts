@@ -1,8 +1,8 @@
 /** How far a search or a measuring is, in a line. */
 
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import type { WalkState } from '../../stores/walk.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import type { WalkState } from './walk.ts';
 
 export function walkText({ phase, counts: { nodes }, total, perSecond, waiting, endedAtMs }: WalkState): string {
   const { t, count } = useText();

@@ -1,11 +1,11 @@
 /** A search or a measuring as a view follows it: how far it is, paused, stopped. Must hold: a new one ends the one before. */
 
 import { shallowReactive } from 'vue';
-import type { EventPayload } from '../../contract/contract.ts';
-import { noCounts, type Hit, type WalkCounts } from '../../contract/search.ts';
-import type { Failure } from '../../contract/shapes.ts';
-import { randomId } from '../base/random-id.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
+import type { EventPayload } from '../../../app/contract/contract.ts';
+import { noCounts, type Hit, type WalkCounts } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { randomId } from '../../../app/view/base/random-id.ts';
+import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
 
 /** Nodes a second. */
 export const GENTLE_RATE = 2_000;

@@ -1,18 +1,18 @@
 /** Commands that look at one ensemble and change nothing: `sessions`, `who` and `locks`. What was asked for, and how it is written. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { parseId } from '../../../model/zxid.ts';
+import { parseId } from '../../../core/model/zxid.ts';
 import {
   accessOptions,
   namesConnection,
   readAccess,
   type AccessOptions,
   type AccessText,
-} from '../access/access-options.ts';
-import { atOption, namesFiles, needsFiles, type TypedMoment } from '../data-dir/words.ts';
-import { readAuths, readAuthVariable, readPath, readRate, readSeconds, readSource } from '../transfer/arguments.ts';
-import type { Environment } from '../transfer/commands.ts';
-import { SAVED, type AuthText } from '../transfer/typed-command.ts';
+} from '../../../app/cli/access/access-options.ts';
+import { atOption, namesFiles, needsFiles, type TypedMoment } from '../../data-dir/cli/words.ts';
+import { readAuths, readAuthVariable, readPath, readRate, readSeconds, readSource } from '../../../app/cli/arguments.ts';
+import type { Environment } from '../../transfer/cli/commands.ts';
+import { SAVED, type AuthText } from '../../transfer/cli/typed-command.ts';
 
 /** The ensemble of such a command, and how it is reached. */
 export interface LookText {

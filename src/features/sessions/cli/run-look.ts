@@ -2,21 +2,21 @@
 
 import { setMaxListeners } from 'node:events';
 import { join } from 'node:path';
-import { isThere } from '../../../client/presence.ts';
-import { CancelledError, KeeperError, UsageError, ZooError } from '../../../model/errors.ts';
-import { oneLine, visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
+import { isThere } from '../../../core/client/presence.ts';
+import { CancelledError, KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
+import { oneLine, visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { installNodeText } from '../../../platform/runtime/node-text.ts';
 import { nodeLogFolder } from '../../../platform/transfer/log-folder.ts';
-import { ClientBook } from '../../../services/sessions/client-book.ts';
-import { RememberedSessions } from '../../../services/sessions/remembered.ts';
-import { EXIT_USAGE, signalExitCode } from '../../exit-codes.ts';
+import { ClientBook } from '../service/client-book.ts';
+import { RememberedSessions } from '../service/remembered.ts';
+import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
 import type { LookCommand, LookTask } from './command.ts';
-import { listLocks } from './locks.ts';
-import { noSessionText, openEnsemble, type OneEnsemble, type OpenParts } from './one-ensemble.ts';
-import { jsonLine } from './json.ts';
+import { listLocks } from '../../coordination/cli/locks.ts';
+import { noSessionText, openEnsemble, type OneEnsemble, type OpenParts } from '../../../app/cli/one-ensemble.ts';
+import { jsonLine } from '../../../app/cli/json.ts';
 import { lastText, peopleText, sessionsNotes, sessionsTable, sessionText } from './text.ts';
 
 const EXIT_TOLD = 0;

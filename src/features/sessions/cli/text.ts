@@ -6,11 +6,11 @@ import type {
   LastSeen,
   NodePeople,
   SessionsReport,
-} from '../../../contract/sessions.ts';
-import { formatConfidenceLabel } from '../../../model/confidence.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { countText } from '../transfer/text-format.ts';
+} from '../contract.ts';
+import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { countText } from '../../../app/cli/text-format.ts';
 
 const SECOND = 1_000;
 const UNITS = [

@@ -3,17 +3,17 @@
  * only on demand. A session that no server lists is disconnected only if the round has no gap.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { formatServer } from '../../client/connect-string.ts';
-import type { ServerAddress } from '../../client/transport.ts';
-import type { ClusterMember } from '../../contract/cluster.ts';
-import type { ConnectionListGap, SessionsServer } from '../../contract/sessions.ts';
-import { SERVER_TRAITS } from '../../model/capabilities.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import { parseConfig } from '../cluster/parse-config.ts';
-import { numberOf, parseMntr, parseSrvr, type SrvrReport } from '../cluster/parse-srvr.ts';
-import { matchByServerId, needsServerId, parseServerId } from '../cluster/server-ids.ts';
-import { SERVER_TIMEOUT_MS } from '../cluster/server-round.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import type { ClusterMember } from '../../../app/contract/cluster.ts';
+import type { ConnectionListGap, SessionsServer } from '../contract.ts';
+import { SERVER_TRAITS } from '../../../core/model/capabilities.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import { parseConfig } from '../../../app/service/cluster/parse-config.ts';
+import { numberOf, parseMntr, parseSrvr, type SrvrReport } from '../../../app/service/cluster/parse-srvr.ts';
+import { matchByServerId, needsServerId, parseServerId } from '../../../app/service/cluster/server-ids.ts';
+import { SERVER_TIMEOUT_MS } from '../../../app/service/cluster/server-round.ts';
 import { askAdmin, askWord, refusedBy, type Asking } from './asking.ts';
 import { listConnections, NO_CONNECTION_LIST, type ConnectionList } from './list-connections.ts';
 import { ephemeralsOf } from './parse-admin.ts';

@@ -3,8 +3,8 @@
  * down. Must hold: asked only because a person wants it, one server after the other.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { formatServer } from '../../client/connect-string.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
 import { askAdmin, askWord, type Asking } from './asking.ts';
 import { watchesByPathOf, watchesBySessionOf } from './parse-admin.ts';
 import { isWatchList, parseWatchesByPath, parseWatchesBySession } from './parse-watches.ts';

@@ -4,12 +4,12 @@
  * paths are those that the session sees.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import { formatServer } from '../../client/connect-string.ts';
-import type { ClientSession, LastSeen, NodePeople, SessionsReport } from '../../contract/sessions.ts';
-import { KeeperError, ZooError } from '../../model/errors.ts';
-import { mapPooled } from '../../tasks/pool.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import type { ClientSession, LastSeen, NodePeople, SessionsReport } from '../contract.ts';
+import { KeeperError, ZooError } from '../../../core/model/errors.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
 import { askClients, readDump, type ClientsRound } from './ask-clients.ts';
 import { watchersOf, watchesBySession } from './ask-watches.ts';
 import type { Asking } from './asking.ts';

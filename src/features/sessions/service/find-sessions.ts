@@ -4,8 +4,8 @@
  * many sessions than for one; what no server tells is null.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ConnectionListGap } from '../../contract/sessions.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ConnectionListGap } from '../contract.ts';
 import { askClients, type ClientsRound } from './ask-clients.ts';
 import type { Asking } from './asking.ts';
 import type { ClientConnection } from './parse-cons.ts';

@@ -4,13 +4,13 @@
  * sampled; no watch is left.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ZooKeeper } from '../../client/api.ts';
-import { KeeperError } from '../../model/errors.ts';
-import { joinPath } from '../../model/zpath.ts';
-import { mapPooled } from '../../tasks/pool.ts';
-import { inNamespaces, NAMESPACE_CHILDREN_MAX } from '../overview/namespaces.ts';
-import { HBASE_ROOTS, KAFKA_ROOTS, PRODUCTS, WELL_KNOWN } from '../overview/well-known.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import { joinPath } from '../../../core/model/zpath.ts';
+import { mapPooled } from '../../../core/tasks/pool.ts';
+import { inNamespaces, NAMESPACE_CHILDREN_MAX } from '../../overview/service/namespaces.ts';
+import { HBASE_ROOTS, KAFKA_ROOTS, PRODUCTS, WELL_KNOWN } from '../../overview/service/well-known.ts';
 import { sayingOf, type Saying } from './who-of.ts';
 
 const READS_MAX = 300;

@@ -1,9 +1,9 @@
 /** Lists the client connections of one server, and determines whether that list is complete. */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { ServerAddress } from '../../client/transport.ts';
-import type { ConnectionListGap, SessionsServer } from '../../contract/sessions.ts';
-import type { SrvrReport } from '../cluster/parse-srvr.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import type { ConnectionListGap, SessionsServer } from '../contract.ts';
+import type { SrvrReport } from '../../../app/service/cluster/parse-srvr.ts';
 import { askAdmin, askWord, type Asking } from './asking.ts';
 import { connectionsOf } from './parse-admin.ts';
 import { hasUnreadableConsLine, parseCons, type ClientConnection } from './parse-cons.ts';

@@ -3,9 +3,9 @@
  * (KeeperTCPHandler::dumpStats). A connection may have no session. Fields that a line lacks are null.
  */
 
-import { ownLines } from '../../base/text.ts';
-import { formatServer } from '../../client/connect-string.ts';
-import { parseId } from '../../model/zxid.ts';
+import { ownLines } from '../../../core/base/text.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import { parseId } from '../../../core/model/zxid.ts';
 
 /** One connection of a client to one server. */
 export interface ClientConnection {

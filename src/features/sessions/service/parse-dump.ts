@@ -4,8 +4,8 @@
  * a follower adds the timeouts (LearnerSessionTracker). Keeper adds neither (KeeperStorage::dumpSessionsAndEphemerals).
  */
 
-import { ownLines } from '../../base/text.ts';
-import { parseId } from '../../model/zxid.ts';
+import { ownLines } from '../../../core/base/text.ts';
+import { parseId } from '../../../core/model/zxid.ts';
 
 export interface SessionDump {
   /** All sessions, except local sessions on other servers. Null if the reply lists only those with ephemeral znodes. */

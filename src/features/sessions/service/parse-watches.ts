@@ -1,7 +1,7 @@
 /** Reads what `wchc`, `wchp` and `wchs` answer (WatchesReport, WatchesPathReport, WatchesSummary): data watches only, as servers tell no others. */
 
-import { ownLines } from '../../base/text.ts';
-import { parseId } from '../../model/zxid.ts';
+import { ownLines } from '../../../core/base/text.ts';
+import { parseId } from '../../../core/model/zxid.ts';
 
 /** The paths that each session watches (`wchc`). */
 export function parseWatchesBySession(text: string): Map<bigint, string[]> {

@@ -5,15 +5,15 @@
  */
 
 import * as v from 'valibot';
-import type { Clock } from '../../base/clock.ts';
-import type { Logger } from '../../base/logger.ts';
-import type { Random } from '../../base/random.ts';
-import type { LastSeen } from '../../contract/sessions.ts';
-import { ZooError } from '../../model/errors.ts';
-import { formatId, parseId } from '../../model/zxid.ts';
-import type { AppendLog } from '../../transfer/ports.ts';
-import type { LogFolder } from '../ports.ts';
-import { newId } from '../util/ids.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import type { Random } from '../../../core/base/random.ts';
+import type { LastSeen } from '../contract.ts';
+import { ZooError } from '../../../core/model/errors.ts';
+import { formatId, parseId } from '../../../core/model/zxid.ts';
+import type { AppendLog } from '../../../core/transfer/ports.ts';
+import type { LogFolder } from '../../../app/service/ports.ts';
+import { newId } from '../../../app/service/util/ids.ts';
 
 export const REMEMBERED_DAYS = 7;
 /** Of one day and process: more are not written down. */

@@ -1,6 +1,6 @@
 /** Puts together what servers and nodes tell of each session. Pure. */
 
-import type { ClientSession, SessionsReport } from '../../contract/sessions.ts';
+import type { ClientSession, SessionsReport } from '../contract.ts';
 import type { ClientsRound } from './ask-clients.ts';
 import type { WatchList } from './ask-watches.ts';
 import { connectionsBySession, placeOf, type Connected } from './find-sessions.ts';

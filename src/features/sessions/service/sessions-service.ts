@@ -1,8 +1,8 @@
 /** Answers about the clients of open connections. One book for each, which goes with its connection. */
 
-import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { HandlersOf } from '../context.ts';
-import type { AskServer, Ports } from '../ports.ts';
+import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
+import type { HandlersOf } from '../../../app/service/context.ts';
+import type { AskServer, Ports } from '../../../app/service/ports.ts';
 import { askingOf } from './asking.ts';
 import { ClientBook } from './client-book.ts';
 import { RememberedSessions } from './remembered.ts';

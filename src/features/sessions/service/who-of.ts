@@ -1,6 +1,6 @@
 /** Names a session by what it owns: the paths of its nodes, and what their values say. Pure. */
 
-import { decodeUtf8 } from '../../base/text.ts';
+import { decodeUtf8 } from '../../../core/base/text.ts';
 
 export interface Saying {
   /** A short name. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Explains why a session that no server lists may still be connected. */
-import type { ConnectionListGap } from '../../../contract/sessions.ts';
-import { useText } from '../../i18n/use-text.ts';
-import FindingRow from '../view/FindingRow.vue';
+import type { ConnectionListGap } from '../contract.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
 defineProps<{ gap: ConnectionListGap }>();
 const { t } = useText();

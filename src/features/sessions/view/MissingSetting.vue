@@ -2,11 +2,11 @@
 /** What servers do not tell, with the line of zoo.cfg that makes them. Once dismissed, only the check-up of that connection says it. */
 import { X } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { useText } from '../../i18n/use-text.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import IconButton from '../base/IconButton.vue';
-import { useCopy } from '../base/use-copy.ts';
-import FindingRow from '../view/FindingRow.vue';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import IconButton from '../../../app/view/components/base/IconButton.vue';
+import { useCopy } from '../../../app/view/components/base/use-copy.ts';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
 const { connectionId } = defineProps<{ connectionId: string; title: string; text: string; setting: string }>();
 const { t } = useText();

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 /** All that is known of one client: where it is, what is its own, what it watches. Each node is a link. */
 import { computed } from 'vue';
-import type { ClientSession } from '../../../contract/sessions.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useSessionsStore } from '../../stores/sessions.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
-import DetailPart from '../view/DetailPart.vue';
-import SideDetail from '../view/SideDetail.vue';
+import type { ClientSession } from '../contract.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useSessionsStore } from './store.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
+import SideDetail from '../../../app/view/components/patterns/SideDetail.vue';
 
 const { connectionId, session, client } = defineProps<{
   connectionId: string;

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** What the table lacks, and what gives it: a line for zoo.cfg, or a question that waits for a person. */
-import type { SessionsReport } from '../../../contract/sessions.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useSessionsStore } from '../../stores/sessions.ts';
-import FindingRow from '../view/FindingRow.vue';
+import type { SessionsReport } from '../contract.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useSessionsStore } from './store.ts';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import GapNote from './GapNote.vue';
 import MissingSetting from './MissingSetting.vue';
 

@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** Who is connected to the ensemble, from where, and what is theirs. It asks while somebody looks. */
 import { computed, ref } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useSessionsStore, type ClientSession } from '../../stores/sessions.ts';
-import EmptyState from '../base/EmptyState.vue';
-import Select from '../base/Select.vue';
-import { whileOnScreen } from '../base/use-on-screen.ts';
-import { useSeconds } from '../base/use-seconds.ts';
-import ConfidenceBadge from '../view/ConfidenceBadge.vue';
-import DataTable from '../view/DataTable.vue';
-import FilterField from '../view/FilterField.vue';
-import ShareBar from '../view/ShareBar.vue';
-import ViewPage from '../view/ViewPage.vue';
+import { visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useSessionsStore, type ClientSession } from './store.ts';
+import EmptyState from '../../../app/view/components/base/EmptyState.vue';
+import Select from '../../../app/view/components/base/Select.vue';
+import { whileOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
+import { useSeconds } from '../../../app/view/components/base/use-seconds.ts';
+import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
+import DataTable from '../../../app/view/components/patterns/DataTable.vue';
+import FilterField from '../../../app/view/components/patterns/FilterField.vue';
+import ShareBar from '../../../app/view/components/patterns/ShareBar.vue';
+import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import { isFound, loadOf, machineOf, machinesOf, sharesOf } from './session-text.ts';
 import SessionDetail from './SessionDetail.vue';
 import SessionsNotes from './SessionsNotes.vue';

@@ -1,7 +1,7 @@
 /** How clients are named and found in the table. Pure. */
 
-import type { ClientSession } from '../../../contract/sessions.ts';
-import { formatId } from '../../../model/zxid.ts';
+import type { ClientSession } from '../contract.ts';
+import { formatId } from '../../../core/model/zxid.ts';
 
 /** An address without its port; where it is known only from a node, what that says. */
 export const machineOf = ({ address, says, last }: ClientSession): string | null =>

@@ -2,15 +2,15 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
-import type { Params, Result } from '../../contract/contract.ts';
-import type { SessionsReport } from '../../contract/sessions.ts';
-import type { Failure } from '../../contract/shapes.ts';
-import { windowShown } from '../base/window-shown.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
-import { useConnectionsStore } from './connections.ts';
-import { useWorkbenchStore } from './workbench.ts';
+import type { Params, Result } from '../../../app/contract/contract.ts';
+import type { SessionsReport } from '../contract.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { windowShown } from '../../../app/view/base/window-shown.ts';
+import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
-export type { ClientSession, SessionsReport } from '../../contract/sessions.ts';
+export type { ClientSession, SessionsReport } from '../contract.ts';
 
 export interface SessionsFacts {
   readonly report: SessionsReport | null;

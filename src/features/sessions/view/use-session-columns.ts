@@ -1,12 +1,12 @@
 /** The columns of the table of clients: those that say something. What servers keep to themselves has none. */
 
 import { computed, type ComputedRef } from 'vue';
-import type { ClientSession, SessionsReport } from '../../../contract/sessions.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import type { Column } from '../view/table-rows.ts';
+import type { ClientSession, SessionsReport } from '../contract.ts';
+import { visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import type { Column } from '../../../app/view/components/patterns/table-rows.ts';
 import { loadOf } from './session-text.ts';
 
 type SessionColumn = Column<ClientSession>;

@@ -1,8 +1,8 @@
 /** What a person has to say to a deletion. */
 
-import { isTyped, visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
-import type { Terminal } from '../terminal.ts';
+import { isTyped, visible } from '../../../core/model/visible-text.ts';
+import { nodeName } from '../../../core/model/zpath.ts';
+import type { Terminal } from '../../../app/cli/terminal.ts';
 
 /** Whether a person has typed the name of the node that is to go. */
 export async function confirmDelete(terminal: Terminal, connect: string, path: string): Promise<boolean> {

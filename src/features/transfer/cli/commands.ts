@@ -1,10 +1,10 @@
 /** The commands of transfers, as the command line has them: `export`, `import`, `copy`, `move`, `delete`, `diff`. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { JUTE_MAX_BUFFER_DEFAULT } from '../../../wire/framing.ts';
-import type { ExportFormat, Policy } from '../../../transfer/api.ts';
-import type { ExportCompression } from '../../../transfer/ports.ts';
-import { atOption, readMoment, readSessionId } from '../data-dir/words.ts';
+import { JUTE_MAX_BUFFER_DEFAULT } from '../../../core/wire/framing.ts';
+import type { ExportFormat, Policy } from '../../../core/transfer/api.ts';
+import type { ExportCompression } from '../../../core/transfer/ports.ts';
+import { atOption, readMoment, readSessionId } from '../../data-dir/cli/words.ts';
 import {
   fileText,
   readAuths,
@@ -16,17 +16,17 @@ import {
   readRate,
   readSeconds,
   readSides,
-} from './arguments.ts';
+} from '../../../app/cli/arguments.ts';
 import {
   accessOptions,
   namesConnection,
   readAccess,
   type AccessOptions,
   type Suffix,
-} from '../access/access-options.ts';
+} from '../../../app/cli/access/access-options.ts';
 import { withPastSides, type PastOptions } from './past-sides.ts';
 import type { AuthText, TransferCommand, TransferSettings, TransferTask } from './typed-command.ts';
-import { missingWords } from './saved-sides.ts';
+import { missingWords } from '../../../app/cli/saved-sides.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 type Choose = (command: TransferCommand) => void;

@@ -1,8 +1,8 @@
 /** How a job's end becomes the exit code of the command (docs/transfer.md). */
 
-import { UsageError, type ZooError } from '../../../model/errors.ts';
-import type { JobEnd } from '../../../transfer/api.ts';
-import { EXIT_USAGE } from '../../exit-codes.ts';
+import { UsageError, type ZooError } from '../../../core/model/errors.ts';
+import type { JobEnd } from '../../../core/transfer/api.ts';
+import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
 
 const EXIT_DONE = 0;
 /** diff: something differs. Else: nodes failed, or were left where they should not have been. */

@@ -2,9 +2,9 @@
 
 import { setMaxListeners } from 'node:events';
 import { installNodeText } from '../../../platform/runtime/node-text.ts';
-import { createJob } from '../../../transfer/job.ts';
-import { signalExitCode } from '../../exit-codes.ts';
-import { processTerminal } from '../terminal.ts';
+import { createJob } from '../../../core/transfer/job.ts';
+import { signalExitCode } from '../../../app/node/exit-codes.ts';
+import { processTerminal } from '../../../app/cli/terminal.ts';
 import { runTransfer, type RunTransferOptions } from './run-transfer.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;

@@ -6,10 +6,10 @@
 import { createHash } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { UsageError } from '../../../model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import { takeInstanceLock } from '../../../platform/files/instance-lock.ts';
 import { fileAppendLog } from '../../../platform/transfer/append-log.ts';
-import type { AppendLog } from '../../../transfer/ports.ts';
+import type { AppendLog } from '../../../core/transfer/ports.ts';
 import type { SideText, TransferCommand, TransferTask } from './typed-command.ts';
 
 export interface JobFolder {

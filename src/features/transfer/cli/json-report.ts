@@ -1,8 +1,8 @@
 /** The report for programs: JSON, one object a line, 64-bit ids as hex text (docs/transfer.md). */
 
-import { jsonText } from '../../../model/report-json.ts';
-import { formatId } from '../../../model/zxid.ts';
-import type { JobEnd, JobProgress } from '../../../transfer/api.ts';
+import { jsonText } from '../../../core/model/report-json.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import type { JobEnd, JobProgress } from '../../../core/transfer/api.ts';
 import type { Report } from './text-report.ts';
 import { listWarnings } from './warning-text.ts';
 

@@ -5,20 +5,20 @@
 
 import { open, readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeUtf8 } from '../../../base/text.ts';
-import { errorMessage } from '../../../base/thrown.ts';
-import { SnapshotCodecs } from '../../../ensemble/log/compression.ts';
-import { logsCovering, logsOf, snapshotsOf, type NamedFile } from '../../../ensemble/log/file-names.ts';
-import { readLog } from '../../../ensemble/log/log-format.ts';
-import { readSnapshot } from '../../../ensemble/log/snapshot-reader.ts';
-import { StorageError } from '../../../ensemble/log/storage-error.ts';
-import type { SnapshotNode, SnapshotTarget } from '../../../ensemble/txn/snapshot-content.ts';
-import type { Transaction, TxnBody } from '../../../ensemble/txn/transaction.ts';
-import { ownerKind, ttlOf } from '../../../model/create-mode.ts';
-import { UsageError } from '../../../model/errors.ts';
+import { decodeUtf8 } from '../../../core/base/text.ts';
+import { errorMessage } from '../../../core/base/thrown.ts';
+import { SnapshotCodecs } from '../../../server/log/compression.ts';
+import { logsCovering, logsOf, snapshotsOf, type NamedFile } from '../../../server/log/file-names.ts';
+import { readLog } from '../../../server/log/log-format.ts';
+import { readSnapshot } from '../../../server/log/snapshot-reader.ts';
+import { StorageError } from '../../../server/log/storage-error.ts';
+import type { SnapshotNode, SnapshotTarget } from '../../../server/txn/snapshot-content.ts';
+import type { Transaction, TxnBody } from '../../../server/txn/transaction.ts';
+import { ownerKind, ttlOf } from '../../../core/model/create-mode.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import { nodeGzip } from '../../../platform/runtime/node-gzip.ts';
 import { chunksOf } from '../../../platform/files/file-bytes.ts';
-import type { KindTeller } from '../../../transfer/source.ts';
+import type { KindTeller } from '../../../core/transfer/source.ts';
 
 /** Where servers keep snapshots and logs below dataDir. */
 const VERSION_FOLDER = 'version-2';

@@ -1,11 +1,11 @@
 /** A side of a job from a server's files. */
 
-import { UsageError } from '../../../model/errors.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { refusePartial } from '../../../offline/moments.ts';
-import { beforeDeeds, choicesOf } from '../../../offline/put-back.ts';
-import type { Choice, LiveSide } from '../../../transfer/api.ts';
-import { readTree, sideOfTree, withFiles, zxidOfMoment, type FilesParts } from '../data-dir/open-files.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { refusePartial } from '../../data-dir/core/moments.ts';
+import { beforeDeeds, choicesOf } from '../../data-dir/core/put-back.ts';
+import type { Choice, LiveSide } from '../../../core/transfer/api.ts';
+import { readTree, sideOfTree, withFiles, zxidOfMoment, type FilesParts } from '../../data-dir/cli/open-files.ts';
 import type { LiveText } from './typed-command.ts';
 
 export interface PastSide {

@@ -3,28 +3,28 @@
  * with; what an interrupted run left is neither dropped nor gone on with unless that was said.
  */
 
-import type { Logger } from '../../../base/logger.ts';
-import { cautionWords } from '../../../model/caution-words.ts';
-import { oneLine } from '../../../model/visible-text.ts';
-import { UsageError } from '../../../model/errors.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import { cautionWords } from '../../../core/model/caution-words.ts';
+import { oneLine } from '../../../core/model/visible-text.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import { fileFailure } from '../../../platform/files/file-failure.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { STANDARD_STREAM } from '../../../platform/transfer/standard-streams.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
-import { textIn } from '../../../services/console/texts/texts.ts';
-import type { CreateJob, Job, JobEnd, JobItem } from '../../../transfer/api.ts';
-import { EDITED_REASON } from '../../../transfer/format/layout.ts';
-import { EXIT_USAGE } from '../../exit-codes.ts';
-import { printer, type Terminal } from '../terminal.ts';
+import { textIn } from '../../console/service/texts/texts.ts';
+import type { CreateJob, Job, JobEnd, JobItem } from '../../../core/transfer/api.ts';
+import { EDITED_REASON } from '../../../core/transfer/format/layout.ts';
+import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
+import { printer, type Terminal } from '../../../app/cli/terminal.ts';
 import { confirmDelete } from './ask.ts';
 import type { TransferCommand, TransferTask } from './typed-command.ts';
 import { exitCodeOf } from './exit.ts';
 import { hearInterruption } from './interruption.ts';
 import { openJobFolder, type JobFolder } from './job-folder.ts';
 import { jsonReport } from './json-report.ts';
-import { progressLine } from './progress.ts';
+import { progressLine } from '../../../app/cli/progress.ts';
 import { textReport } from './text-report.ts';
-import { openSides, type Sides } from './sides.ts';
+import { openSides, type Sides } from '../../../app/cli/sides.ts';
 import { createSilence } from './silence.ts';
 import { formatWarning, listNotices, listWarnings } from './warning-text.ts';
 import { jobOptionsOf, workOf } from './work.ts';

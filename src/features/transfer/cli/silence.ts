@@ -1,6 +1,6 @@
 /** How long nothing has come of a job: a server may answer pings, and so keep its session, and no request. */
 
-import type { JobProgress } from '../../../transfer/api.ts';
+import type { JobProgress } from '../../../core/transfer/api.ts';
 
 export interface Silence {
   see(progress: JobProgress): void;

@@ -1,13 +1,13 @@
 /** The report on standard output, for people: what becomes of single nodes where that is worth a line, then the sums. */
 
-import type { WarningKind } from '../../../model/job-warnings.ts';
-import { oneLine, visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import type { JobEnd, JobItem } from '../../../transfer/api.ts';
-import { absolutePath } from '../../../transfer/order.ts';
+import type { WarningKind } from '../../../core/model/job-warnings.ts';
+import { oneLine, visible } from '../../../core/model/visible-text.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import type { JobEnd, JobItem } from '../../../core/transfer/api.ts';
+import { absolutePath } from '../../../core/transfer/order.ts';
 import { endsAtOthers } from './exit.ts';
 import type { SideText, TransferTask } from './typed-command.ts';
-import { bytesText, countText, nodesText, timeText } from './text-format.ts';
+import { bytesText, countText, nodesText, timeText } from '../../../app/cli/text-format.ts';
 
 export interface Report {
   items(items: readonly JobItem[]): void;

@@ -1,9 +1,9 @@
 /** What a command of transfers was asked for, word for word: the command line read, nothing opened yet. */
 
-import type { ExportFormat, Policy } from '../../../transfer/api.ts';
-import type { ExportCompression } from '../../../transfer/ports.ts';
-import type { AccessText } from '../access/access-options.ts';
-import type { TypedMoment } from '../data-dir/words.ts';
+import type { ExportFormat, Policy } from '../../../core/transfer/api.ts';
+import type { ExportCompression } from '../../../core/transfer/ports.ts';
+import type { AccessText } from '../../../app/cli/access/access-options.ts';
+import type { TypedMoment } from '../../data-dir/cli/words.ts';
 
 /** Stands where the connect string of a saved connection comes. */
 export const SAVED = '(saved)';

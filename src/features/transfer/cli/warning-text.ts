@@ -1,8 +1,8 @@
 /** The warnings that transfer commands print on standard error. */
 
-import { formatWarningPaths, type JobWarning, type WarningKind } from '../../../model/job-warnings.ts';
-import type { JobEnd } from '../../../transfer/api.ts';
-import { nodesText } from './text-format.ts';
+import { formatWarningPaths, type JobWarning, type WarningKind } from '../../../core/model/job-warnings.ts';
+import type { JobEnd } from '../../../core/transfer/api.ts';
+import { nodesText } from '../../../app/cli/text-format.ts';
 import type { TransferCommand } from './typed-command.ts';
 
 /** Warnings about History do not apply, because these commands record nothing there. */

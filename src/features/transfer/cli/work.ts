@@ -3,19 +3,19 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { Readable } from 'node:stream';
-import { UsageError } from '../../../model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import { fileExportInput } from '../../../platform/transfer/export-input.ts';
 import { fileExportOutput } from '../../../platform/transfer/export-output.ts';
 import { pipedExportInput, STANDARD_STREAM, streamExportOutput } from '../../../platform/transfer/standard-streams.ts';
-import { anew } from '../../../transfer/anew.ts';
-import type { FileSide, JobOptions, LiveSide, Side, Work } from '../../../transfer/api.ts';
-import type { FilesParts } from '../data-dir/open-files.ts';
-import { checkPipedInput, findPipePeer } from '../windows-pipes.ts';
+import { anew } from '../../../core/transfer/anew.ts';
+import type { FileSide, JobOptions, LiveSide, Side, Work } from '../../../core/transfer/api.ts';
+import type { FilesParts } from '../../data-dir/cli/open-files.ts';
+import { checkPipedInput, findPipePeer } from '../../../hosts/cli/windows-pipes.ts';
 import type { PastSide } from './read-past.ts';
 import type { FileText, LiveText, SideText, TransferSettings } from './typed-command.ts';
-import type { ExportInput } from '../../../transfer/ports.ts';
+import type { ExportInput } from '../../../core/transfer/ports.ts';
 import { kindsOnDisk } from './kinds-on-disk.ts';
-import type { Sides } from './sides.ts';
+import type { Sides } from '../../../app/cli/sides.ts';
 
 /** What every job is told besides its work. */
 export function jobOptionsOf({ dryRun, ephemerals, acl, inheritAcl, rate }: TransferSettings): JobOptions {

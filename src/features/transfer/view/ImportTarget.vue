@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Where the nodes of a file go: the whole path of the node at its top, and the places that suggest themselves. */
 import { computed } from 'vue';
-import { useText } from '../../i18n/use-text.ts';
-import Button from '../base/Button.vue';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import Button from '../../../app/view/components/base/Button.vue';
 import LiveSideFields from './LiveSideFields.vue';
 import type { ImportPlaces } from './transfer-form.ts';
 

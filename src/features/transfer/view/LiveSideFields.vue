@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** A place in an ensemble: an open connection and a path in it. */
 import { computed } from 'vue';
-import { usePathProblem } from '../../i18n/use-path-problem.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { abilitiesOf, useConnectionsStore } from '../../stores/connections.ts';
-import Field from '../base/Field.vue';
-import Select from '../base/Select.vue';
-import PathField from '../workbench/PathField.vue';
+import { usePathProblem } from '../../../app/view/i18n/use-path-problem.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { abilitiesOf, useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import Field from '../../../app/view/components/base/Field.vue';
+import Select from '../../../app/view/components/base/Select.vue';
+import PathField from '../../../app/view/components/workbench/PathField.vue';
 
 const { writing = false } = defineProps<{
   /** Only connections that may be written to. */

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** For a job that ended at nodes that differ: the same work under another rule, with its own preview first. */
 import { computed } from 'vue';
-import { useText } from '../../i18n/use-text.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
-import type { TransferJob } from '../../stores/transfers.ts';
-import Button from '../base/Button.vue';
-import { kindOfJob } from './job-words.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
+import type { TransferJob } from '../../../app/view/stores/jobs.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import { kindOfJob } from '../../../app/view/components/jobs/job-words.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t } = useText();

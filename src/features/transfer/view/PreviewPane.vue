@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** What a job would do, before anything is written: counts, the nodes, and both sides of the one that is chosen. */
 import { computed, ref, watch } from 'vue';
-import { useText } from '../../i18n/use-text.ts';
-import { isRunning, type TransferAction, type TransferJob } from '../../stores/transfers.ts';
-import Button from '../base/Button.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import Spinner from '../base/Spinner.vue';
-import ItemList from './ItemList.vue';
-import JobConsistency from './JobConsistency.vue';
-import JobCounts from './JobCounts.vue';
-import JobDifference from './JobDifference.vue';
-import JobWarnings from './JobWarnings.vue';
-import { endsAtOthers } from './job-words.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { isRunning, type TransferAction, type TransferJob } from '../../../app/view/stores/jobs.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import Spinner from '../../../app/view/components/base/Spinner.vue';
+import ItemList from '../../../app/view/components/jobs/ItemList.vue';
+import JobConsistency from '../../../app/view/components/jobs/JobConsistency.vue';
+import JobCounts from '../../../app/view/components/jobs/JobCounts.vue';
+import JobDifference from '../../../app/view/components/jobs/JobDifference.vue';
+import JobWarnings from '../../../app/view/components/jobs/JobWarnings.vue';
+import { endsAtOthers } from '../../../app/view/components/jobs/job-words.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const emit = defineEmits<{ takeEdited: [] }>();

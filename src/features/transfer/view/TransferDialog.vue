@@ -4,26 +4,26 @@
  * then the job itself. Must hold: nothing is written that was not previewed; on production the name has to be typed.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
-import { isTyped, visible } from '../../../model/visible-text.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { nodeName } from '../../../model/zpath.ts';
-import { selectionChoices } from '../../base/selection-choices.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { isRunning, useTransfersStore, type TransferWork } from '../../stores/transfers.ts';
-import Button from '../base/Button.vue';
-import AllowWrites from '../connection/AllowWrites.vue';
-import Checkbox from '../base/Checkbox.vue';
-import Dialog from '../base/Dialog.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import TextField from '../base/TextField.vue';
+import { isTyped, visible } from '../../../core/model/visible-text.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { nodeName } from '../../../core/model/zpath.ts';
+import { selectionChoices } from '../../../app/view/base/selection-choices.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { isRunning, useTransfersStore, type TransferWork } from '../../../app/view/stores/jobs.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import AllowWrites from '../../../app/view/components/connection/AllowWrites.vue';
+import Checkbox from '../../../app/view/components/base/Checkbox.vue';
+import Dialog from '../../../app/view/components/base/Dialog.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
 import { useOtherEnd } from './use-other-end.ts';
 import PreviewPane from './PreviewPane.vue';
 import TransferFields from './TransferFields.vue';
-import { isPutBack, routeOfJob } from './job-words.ts';
+import { isPutBack, routeOfJob } from '../../../app/view/components/jobs/job-words.ts';
 import { mayRemoveExtra, newForm, readRate, workOf, type TransferForm, type TransferKind } from './transfer-form.ts';
-import { useJobEnd } from './use-job-end.ts';
+import { useJobEnd } from '../../../app/view/components/jobs/use-job-end.ts';
 
 type WritingWork = Exclude<TransferWork, { kind: 'export' | 'compare' }>;
 

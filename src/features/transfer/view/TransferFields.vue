@@ -1,21 +1,21 @@
 <script setup lang="ts">
 /** The questions of one kind of transfer. */
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { ExportFileInfo } from '../../../contract/transfer.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useAppStore } from '../../stores/app.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { useTransfersStore } from '../../stores/transfers.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
-import Checkbox from '../base/Checkbox.vue';
-import ErrorNote from '../base/ErrorNote.vue';
-import Select from '../base/Select.vue';
-import TextField from '../base/TextField.vue';
-import FileField from './FileField.vue';
+import type { ExportFileInfo } from '../../../app/contract/jobs.ts';
+import type { Failure } from '../../../app/contract/shapes.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../app/view/stores/backend.ts';
+import { useAppStore } from '../../../app/view/stores/app.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useTransfersStore } from '../../../app/view/stores/jobs.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import Button from '../../../app/view/components/base/Button.vue';
+import Checkbox from '../../../app/view/components/base/Checkbox.vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import Select from '../../../app/view/components/base/Select.vue';
+import TextField from '../../../app/view/components/base/TextField.vue';
+import FileField from '../../../app/view/components/files/FileField.vue';
 import ImportTarget from './ImportTarget.vue';
 import LiveSideFields from './LiveSideFields.vue';
 import {

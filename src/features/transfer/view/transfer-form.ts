@@ -1,9 +1,9 @@
 /** What the transfer dialog asks, and the work that comes of it. */
 
-import type { ExportFileInfo } from '../../../contract/transfer.ts';
-import { isWithin, joinPath, nodeName, pathProblem } from '../../../model/zpath.ts';
-import type { TransferSide, TransferWork } from '../../stores/transfers.ts';
-import type { TransferChoice } from '../../base/selection-choices.ts';
+import type { ExportFileInfo } from '../../../app/contract/jobs.ts';
+import { isWithin, joinPath, nodeName, pathProblem } from '../../../core/model/zpath.ts';
+import type { TransferSide, TransferWork } from '../../../app/view/stores/jobs.ts';
+import type { TransferChoice } from '../../../app/view/base/selection-choices.ts';
 
 export const TRANSFER_KINDS = ['export', 'import', 'copy', 'move', 'compare'] as const;
 /** `delete` has no questions: it comes as a work that is whole. */

@@ -1,9 +1,9 @@
 /** Where the other end of a copy, a move or a comparison is taken to be, and where something was last put. */
 
-import { parentPath } from '../../../model/zpath.ts';
-import { abilitiesOf, useConnectionsStore } from '../../stores/connections.ts';
-import type { TransferWork } from '../../stores/transfers.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
+import { parentPath } from '../../../core/model/zpath.ts';
+import { abilitiesOf, useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import type { TransferWork } from '../../../app/view/stores/jobs.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import { otherPath, type TransferKind } from './transfer-form.ts';
 
 export interface OtherEndProposal {

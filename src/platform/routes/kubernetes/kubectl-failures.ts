@@ -1,6 +1,6 @@
 /** What kubectl complains of, as a code and a clause with what to do. Its own words stay where they say more. */
 
-import type { KubernetesCode } from '../../../model/failure-codes.ts';
+import type { KubernetesCode } from '../../../core/model/failure-codes.ts';
 import { DialError } from '../dial.ts';
 
 const SAID_MAX = 400;

@@ -3,8 +3,8 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { Duplex, PassThrough } from 'node:stream';
-import type { ServerAddress, WayStep } from '../../../client/transport.ts';
-import type { KubernetesAccess } from '../../../services/access-ports.ts';
+import type { ServerAddress, WayStep } from '../../../core/client/transport.ts';
+import type { KubernetesAccess } from '../../../app/service/access-ports.ts';
 import { DialError, type DialRoute } from '../dial.ts';
 import { LateStream } from '../late-stream.ts';
 import { kubeError } from './kubectl-failures.ts';

@@ -2,9 +2,9 @@
 
 import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
-import { onCancel, type CancelSignal } from '../../../base/signal.ts';
-import { CancelledError } from '../../../model/errors.ts';
-import type { KubernetesAccess } from '../../../services/access-ports.ts';
+import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
+import { CancelledError } from '../../../core/model/errors.ts';
+import type { KubernetesAccess } from '../../../app/service/access-ports.ts';
 import { homeFolder } from '../../files/home-folder.ts';
 import { waitForLoginPath } from '../../processes/login-path.ts';
 import { killChild, planSpawn } from '../../processes/windows-command.ts';

@@ -1,8 +1,8 @@
 /** What kubectl knows: the contexts of a kubeconfig, and what in a namespace looks like ZooKeeper. */
 
-import type { CancelSignal } from '../../../base/signal.ts';
-import { UsageError } from '../../../model/errors.ts';
-import type { KubeContext, Kubernetes, KubernetesAccess, KubeServers } from '../../../services/access-ports.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import type { KubeContext, Kubernetes, KubernetesAccess, KubeServers } from '../../../app/service/access-ports.ts';
 import { DialError } from '../dial.ts';
 import { kubeError } from './kubectl-failures.ts';
 import { kubectlJson } from './kubectl.ts';

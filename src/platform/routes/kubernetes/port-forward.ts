@@ -1,8 +1,8 @@
 /** One `kubectl port-forward`: a port of 127.0.0.1 that leads to one server. Must hold: it ends when nobody has used it for a while. */
 
 import { createInterface } from 'node:readline';
-import type { ServerAddress } from '../../../client/transport.ts';
-import { clusterTargets } from '../../../model/cluster-names.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import { clusterTargets } from '../../../core/model/cluster-names.ts';
 import { DialError } from '../dial.ts';
 import { kubeError, kubectlFailure, podRefusal } from './kubectl-failures.ts';
 import { KUBECTL_TIMEOUT_MS, startKubectl, tooLate, type Kubectl } from './kubectl.ts';

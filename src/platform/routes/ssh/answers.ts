@@ -4,7 +4,7 @@
  * belongs to the destination, and is never sent to a jump host. A saved passphrase is never sent to any host.
  */
 
-import type { AskPerson, WayAnswer, WayQuestion, WaySettings } from '../../../services/ports.ts';
+import type { AskPerson, WayAnswer, WayQuestion, WaySettings } from '../../../app/service/ports.ts';
 import type { DialError } from '../dial.ts';
 import { formatSavedSecret, parseSavedSecret, type SavedSecret } from './saved-secret.ts';
 import type { Prompt } from './ssh-prompts.ts';

@@ -7,7 +7,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { encodeUtf8 } from '../../../base/text.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
 import { buildWin32AskpassEnv, type SshVariant } from './askpass-command.ts';
 import type { ScriptFile } from './private-folder.ts';
 

@@ -3,8 +3,8 @@
  * last of them lets go; a login that was refused is not tried again and again.
  */
 
-import type { ServerAddress, WayStep } from '../../../client/transport.ts';
-import { UsageError } from '../../../model/errors.ts';
+import type { ServerAddress, WayStep } from '../../../core/client/transport.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import { waitForLoginPath } from '../../processes/login-path.ts';
 import type { DialError } from '../dial.ts';
 import { Answers, type TunnelUser } from './answers.ts';

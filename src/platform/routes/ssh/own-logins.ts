@@ -3,7 +3,7 @@
  * that the person is asked once.
  */
 
-import type { ServerAddress, WayStep } from '../../../client/transport.ts';
+import type { ServerAddress, WayStep } from '../../../core/client/transport.ts';
 import { Login, startFailure } from './login.ts';
 import { ownStreamArgs } from './ssh-command.ts';
 import { forwardError } from './ssh-report.ts';

@@ -7,9 +7,9 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { accessSync, constants, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { encodeUtf8 } from '../../../base/text.ts';
-import { errorMessage } from '../../../base/thrown.ts';
-import { UsageError } from '../../../model/errors.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
+import { errorMessage } from '../../../core/base/thrown.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 
 /** A socket's path has room for 103 bytes on macOS; ssh adds 17 to its own while it makes it. */
 const PATH_BYTES_MAX = 80;

@@ -7,7 +7,7 @@ import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ServerAddress, WayStep } from '../../../client/transport.ts';
+import type { ServerAddress, WayStep } from '../../../core/client/transport.ts';
 import { Login, startFailure, startQuietly } from './login.ts';
 import { masterArgs, PLAIN_WORDS, sharedStreamArgs } from './ssh-command.ts';
 import { forwardError, SshReport, tunnelError } from './ssh-report.ts';

@@ -4,8 +4,8 @@
  * configuration, no port that others could use; everything else is as the person has configured it.
  */
 
-import type { ServerAddress } from '../../../client/transport.ts';
-import { formatAddress } from '../../../model/server-names.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import { formatAddress } from '../../../core/model/server-names.ts';
 
 export interface SshProgram {
   /** A name to be found in PATH, or a path. */

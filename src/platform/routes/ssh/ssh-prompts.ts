@@ -1,6 +1,6 @@
 /** What ssh asks through its askpass program, read: which kind of question it is, and what it is about. Pure. */
 
-import type { WayQuestion } from '../../../services/ports.ts';
+import type { WayQuestion } from '../../../app/service/ports.ts';
 
 export type Prompt = Pick<WayQuestion, 'kind' | 'about' | 'text' | 'fingerprint'>;
 

@@ -1,6 +1,6 @@
 /** What `ssh -v` says on its standard error, line by line: who it logged in as, and why it ended, in words. Pure. */
 
-import type { TunnelCode } from '../../../model/failure-codes.ts';
+import type { TunnelCode } from '../../../core/model/failure-codes.ts';
 import { DialError } from '../dial.ts';
 
 /** Lines that are kept; the reason stands among the last. */

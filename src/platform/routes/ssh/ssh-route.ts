@@ -1,7 +1,7 @@
 /** Streams to servers that only a bastion can reach, by the system's own `ssh`: so its configuration, agent and known hosts count. */
 
-import { invariant } from '../../../base/invariant.ts';
-import type { WaySettings } from '../../../services/ports.ts';
+import { invariant } from '../../../core/base/invariant.ts';
+import type { WaySettings } from '../../../app/service/ports.ts';
 import { runAsNodeEnv } from '../../processes/run-as-node.ts';
 import type { DialRoute } from '../dial.ts';
 import type { TunnelUser } from './answers.ts';

@@ -1,6 +1,6 @@
 /** What the two kinds of tunnels have in common: one login for all streams, and one for each. */
 
-import type { ServerAddress, WayStep } from '../../../client/transport.ts';
+import type { ServerAddress, WayStep } from '../../../core/client/transport.ts';
 import type { DialError } from '../dial.ts';
 import type { Answers } from './answers.ts';
 import type { NodeProgram } from './ask-door.ts';

@@ -3,8 +3,8 @@
 import type { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import type { TLSSocket } from 'node:tls';
-import type { ServerAddress } from '../../../client/transport.ts';
-import type { Certificate, CertificateProblem, CertificateReport } from '../../../model/certificate.ts';
+import type { ServerAddress } from '../../../core/client/transport.ts';
+import type { Certificate, CertificateProblem, CertificateReport } from '../../../core/model/certificate.ts';
 import { hasTrustedSigner } from './authorities.ts';
 import type { TlsAccess } from './tls-files.ts';
 

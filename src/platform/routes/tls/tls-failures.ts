@@ -1,7 +1,7 @@
 /** What goes wrong with TLS, as one clause for a person that says what to do. */
 
-import type { Certificate, CertificateProblem, CertificateReport } from '../../../model/certificate.ts';
-import type { TlsCode } from '../../../model/failure-codes.ts';
+import type { Certificate, CertificateProblem, CertificateReport } from '../../../core/model/certificate.ts';
+import type { TlsCode } from '../../../core/model/failure-codes.ts';
 import { socketReason } from '../../network/socket-reason.ts';
 import { getTlsReason, USES_BORINGSSL } from '../../runtime/crypto-library.ts';
 import { DialError } from '../dial.ts';

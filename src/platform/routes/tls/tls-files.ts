@@ -1,7 +1,7 @@
 /** The files of a connection's TLS settings, as Node's TLS takes them. They are read again when they have changed. */
 
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
-import type { WaySettings } from '../../../services/ports.ts';
+import type { WaySettings } from '../../../app/service/ports.ts';
 import { Unreadable, type KeyFileContents } from '../../key-files/contents.ts';
 import { identityOf, readKeyFile, type Identity } from '../../key-files/key-file.ts';
 import { TLS_ALGORITHMS } from '../../runtime/crypto-library.ts';

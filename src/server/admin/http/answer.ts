@@ -1,6 +1,6 @@
 /** HTTP requests to the AdminServer and to the metrics (JettyAdminServer, PrometheusMetricsProvider). */
 
-import { encodeUtf8 } from '../../../base/text.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
 import type { StateCommandSettings } from '../../config/admin-settings.ts';
 import type { AdminControl } from '../admin-control.ts';
 import { ADMIN_COMMANDS, findAdminCommand } from './admin-commands.ts';

@@ -1,6 +1,6 @@
 /** The AdminServer's commands about an ensemble (Commands.LeaderCommand, VotingViewCommand, ZabStateCommand). */
 
-import { counterOf, epochOf } from '../../../model/zxid.ts';
+import { counterOf, epochOf } from '../../../core/model/zxid.ts';
 import type { AdminView } from '../admin-view.ts';
 import { quorumOf, type EnsembleView, type MemberView, type ObserverView } from '../ensemble-view.ts';
 import type { JsonObject } from './json.ts';

@@ -3,10 +3,10 @@
  * state out and in, for those who may do everything on the root, and seldom.
  */
 
-import { encodeUtf8 } from '../../../base/text.ts';
-import { errorMessage } from '../../../base/thrown.ts';
-import { Perms, type Id } from '../../../model/acl.ts';
-import { UsageError } from '../../../model/errors.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
+import { errorMessage } from '../../../core/base/thrown.ts';
+import { Perms, type Id } from '../../../core/model/acl.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import type { StateCommandSettings } from '../../config/admin-settings.ts';
 import type { AdminControl } from '../admin-control.ts';
 import type { AdminView } from '../admin-view.ts';

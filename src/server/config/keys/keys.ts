@@ -1,6 +1,6 @@
 /** Every key of zoo.cfg and every property that this server or Apache's knows, in the order of docs/server-configuration.md. */
 
-import { InvariantError } from '../../../base/invariant.ts';
+import { InvariantError } from '../../../core/base/invariant.ts';
 import { ADMINISTRATION } from './admin-keys.ts';
 import { LIMITS, PLACES } from './client-keys.ts';
 import { LOG, NODES } from './data-keys.ts';

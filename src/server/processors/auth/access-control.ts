@@ -3,11 +3,11 @@
  * (ZooKeeperServer.checkACL, PrepRequestProcessor.fixupACL).
  */
 
-import { equalIds, type Acl, type Id } from '../../../model/acl.ts';
+import { equalIds, type Acl, type Id } from '../../../core/model/acl.ts';
 import { digestProvider } from './digest-provider.ts';
 import { inApacheOrder } from './identity-order.ts';
 import { ipProvider } from './ip-provider.ts';
-import type { MessageDigests } from '../../../base/message-digests.ts';
+import type { MessageDigests } from '../../../core/base/message-digests.ts';
 import type { AuthProvider, AuthProviders } from './provider.ts';
 
 export interface AccessControlOptions {

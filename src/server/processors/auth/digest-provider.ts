@@ -1,11 +1,11 @@
 /** The digest scheme (DigestAuthenticationProvider): `user:base64(hash("user:password"))`. */
 
-import { toBase64 } from '../../../base/base64.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../base/text.ts';
-import { InvariantError } from '../../../base/invariant.ts';
-import type { Id } from '../../../model/acl.ts';
+import { toBase64 } from '../../../core/base/base64.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import { InvariantError } from '../../../core/base/invariant.ts';
+import type { Id } from '../../../core/model/acl.ts';
 import type { AuthProvider } from './provider.ts';
-import type { MessageDigests } from '../../../base/message-digests.ts';
+import type { MessageDigests } from '../../../core/base/message-digests.ts';
 
 export const SUPER: Id = { scheme: 'super', id: '' };
 

@@ -4,8 +4,8 @@
  * servers must store alike.
  */
 
-import { binsOfHashMap, inHashOrder, javaHashOfText } from '../../../base/java-hash.ts';
-import type { Id } from '../../../model/acl.ts';
+import { binsOfHashMap, inHashOrder, javaHashOfText } from '../../../core/base/java-hash.ts';
+import type { Id } from '../../../core/model/acl.ts';
 
 /** The identities, which come in the order in which they were added, in Apache's. */
 export function inApacheOrder(identities: readonly Id[]): readonly Id[] {

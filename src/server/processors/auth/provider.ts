@@ -1,6 +1,6 @@
 /** One authentication scheme, as data and pure functions (AuthenticationProvider). */
 
-import type { Id } from '../../../model/acl.ts';
+import type { Id } from '../../../core/model/acl.ts';
 
 export interface AuthProvider {
   readonly scheme: string;

@@ -3,9 +3,9 @@
  * newest change record of a path, else the tree's node. Requests are judged against this, not against the tree.
  */
 
-import { invariant } from '../../../base/invariant.ts';
-import { inOrderOfClone } from '../../../base/java-hash.ts';
-import { ErrorCode } from '../../../model/error-code.ts';
+import { invariant } from '../../../core/base/invariant.ts';
+import { inOrderOfClone } from '../../../core/base/java-hash.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { NodeSummary, TreeReader } from '../../tree/tree-reader.ts';
 import { contentChecksum, digestOfContent, isDigested, moveDigest } from '../../txn/tree-digest.ts';
 import { refuse } from '../refusal.ts';

@@ -4,17 +4,17 @@
  * Must hold: what this stage puts into a transaction can be applied without any further decision.
  */
 
-import { decodeUtf8 } from '../../../base/text.ts';
-import { ErrorCode } from '../../../model/error-code.ts';
-import { KeeperError, WireError } from '../../../model/errors.ts';
-import { CreateRequest } from '../../../wire/operations/create.ts';
-import { CreateTtlRequest } from '../../../wire/operations/create-ttl.ts';
-import { DeleteRequest } from '../../../wire/operations/delete.ts';
-import { MultiRequest } from '../../../wire/operations/multi.ts';
-import { ReconfigRequest } from '../../../wire/operations/reconfig.ts';
-import { SetAclRequest } from '../../../wire/operations/set-acl.ts';
-import { SetDataRequest } from '../../../wire/operations/set-data.ts';
-import { int } from '../../../wire/jute/codec.ts';
+import { decodeUtf8 } from '../../../core/base/text.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError, WireError } from '../../../core/model/errors.ts';
+import { CreateRequest } from '../../../core/wire/operations/create.ts';
+import { CreateTtlRequest } from '../../../core/wire/operations/create-ttl.ts';
+import { DeleteRequest } from '../../../core/wire/operations/delete.ts';
+import { MultiRequest } from '../../../core/wire/operations/multi.ts';
+import { ReconfigRequest } from '../../../core/wire/operations/reconfig.ts';
+import { SetAclRequest } from '../../../core/wire/operations/set-acl.ts';
+import { SetDataRequest } from '../../../core/wire/operations/set-data.ts';
+import { int } from '../../../core/wire/jute/codec.ts';
 import type { Transaction, TxnBody } from '../../txn/transaction.ts';
 import { Op, type Request } from '../request.ts';
 import { decodeBody, PrepareContext, type PrepareTools } from './prepare-context.ts';

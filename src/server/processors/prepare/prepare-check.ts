@@ -1,7 +1,7 @@
 /** check, within a multi (PrepRequestProcessor.pRequest2Txn). */
 
-import { permsOf } from '../../../wire/operation.ts';
-import { check, type CheckVersionRequest } from '../../../wire/operations/check.ts';
+import { permsOf } from '../../../core/wire/operation.ts';
+import { check, type CheckVersionRequest } from '../../../core/wire/operations/check.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import { checkAccess, checkPath, checkSession, nextVersion, type PrepareContext } from './prepare-context.ts';
 

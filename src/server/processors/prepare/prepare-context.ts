@@ -1,11 +1,11 @@
 /** What the preparation of one write has at hand, and the checks that several operations share. */
 
-import { ErrorCode } from '../../../model/error-code.ts';
-import type { Acl } from '../../../model/acl.ts';
-import { CONFIG_PATH, pathProblem } from '../../../model/zpath.ts';
-import type { Codec } from '../../../wire/jute/codec.ts';
-import { JuteReader } from '../../../wire/jute/jute-reader.ts';
-import type { ReconfigRequest } from '../../../wire/operations/reconfig.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import type { Acl } from '../../../core/model/acl.ts';
+import { CONFIG_PATH, pathProblem } from '../../../core/model/zpath.ts';
+import type { Codec } from '../../../core/wire/jute/codec.ts';
+import { JuteReader } from '../../../core/wire/jute/jute-reader.ts';
+import type { ReconfigRequest } from '../../../core/wire/operations/reconfig.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import type { AccessControl } from '../auth/access-control.ts';
 import type { Request } from '../request.ts';

@@ -1,7 +1,7 @@
 /** create, create2, createContainer, createTTL (pRequest2TxnCreate). */
 
-import { ErrorCode } from '../../../model/error-code.ts';
-import type { Acl } from '../../../model/acl.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import type { Acl } from '../../../core/model/acl.ts';
 import {
   CONTAINER_OWNER,
   TTL_MS_MAX,
@@ -12,10 +12,10 @@ import {
   ownerKind,
   ttlOwner,
   type CreateMode,
-} from '../../../model/create-mode.ts';
-import { formatSequence } from '../../../model/zpath.ts';
-import { permsOf } from '../../../wire/operation.ts';
-import { create } from '../../../wire/operations/create.ts';
+} from '../../../core/model/create-mode.ts';
+import { formatSequence } from '../../../core/model/zpath.ts';
+import { permsOf } from '../../../core/wire/operation.ts';
+import { create } from '../../../core/wire/operations/create.ts';
 import type { NodeSummary } from '../../tree/tree-reader.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import { Op } from '../request.ts';

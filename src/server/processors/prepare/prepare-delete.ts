@@ -1,9 +1,9 @@
 /** delete, and deleteContainer, which only the server asks of itself (PrepRequestProcessor.pRequest2Txn). */
 
-import { ErrorCode } from '../../../model/error-code.ts';
-import { ownerKind } from '../../../model/create-mode.ts';
-import { permsOf } from '../../../wire/operation.ts';
-import { deleteNode, type DeleteRequest } from '../../../wire/operations/delete.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { ownerKind } from '../../../core/model/create-mode.ts';
+import { permsOf } from '../../../core/wire/operation.ts';
+import { deleteNode, type DeleteRequest } from '../../../core/wire/operations/delete.ts';
 import type { NodeSummary } from '../../tree/tree-reader.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import {

@@ -3,10 +3,10 @@
  * is a transaction as well: the parts before the failure as they were, the failing one with its code, the rest with -2.
  */
 
-import { ErrorCode } from '../../../model/error-code.ts';
-import { CreateMode, isCreateMode, isTtl } from '../../../model/create-mode.ts';
-import { KeeperError } from '../../../model/errors.ts';
-import type { MultiOp } from '../../../wire/operations/multi.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { CreateMode, isCreateMode, isTtl } from '../../../core/model/create-mode.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import type { MultiOp } from '../../../core/wire/operations/multi.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import { Op } from '../request.ts';
 import { prepareCheck } from './prepare-check.ts';

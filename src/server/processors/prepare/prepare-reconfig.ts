@@ -1,9 +1,9 @@
 /** reconfig (pRequest2Txn): a new configuration of the ensemble, written to /zookeeper/config. */
 
-import { ErrorCode } from '../../../model/error-code.ts';
-import { CONFIG_PATH } from '../../../model/zpath.ts';
-import { permsOf } from '../../../wire/operation.ts';
-import { reconfig, type ReconfigRequest } from '../../../wire/operations/reconfig.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { CONFIG_PATH } from '../../../core/model/zpath.ts';
+import { permsOf } from '../../../core/wire/operation.ts';
+import { reconfig, type ReconfigRequest } from '../../../core/wire/operations/reconfig.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import { checkAccess, checkSession, type PrepareContext } from './prepare-context.ts';
 import { draftOf } from './outstanding-changes.ts';

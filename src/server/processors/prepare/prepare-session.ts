@@ -1,6 +1,6 @@
 /** createSession and closeSession (PrepRequestProcessor.pRequest2Txn). */
 
-import { encodeUtf8 } from '../../../base/text.ts';
+import { encodeUtf8 } from '../../../core/base/text.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import type { PrepareContext } from './prepare-context.ts';
 import { rawParent } from './prepare-context.ts';

@@ -1,7 +1,7 @@
 /** setACL; the version it compares is the aversion (PrepRequestProcessor.pRequest2Txn). */
 
-import { permsOf } from '../../../wire/operation.ts';
-import { setAcl, type SetAclRequest } from '../../../wire/operations/set-acl.ts';
+import { permsOf } from '../../../core/wire/operation.ts';
+import { setAcl, type SetAclRequest } from '../../../core/wire/operations/set-acl.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import { checkAccess, checkPath, checkSession, fixedAcl, nextVersion, type PrepareContext } from './prepare-context.ts';
 import { draftOf } from './outstanding-changes.ts';

@@ -1,7 +1,7 @@
 /** setData (PrepRequestProcessor.pRequest2Txn). */
 
-import { permsOf } from '../../../wire/operation.ts';
-import { setData, type SetDataRequest } from '../../../wire/operations/set-data.ts';
+import { permsOf } from '../../../core/wire/operation.ts';
+import { setData, type SetDataRequest } from '../../../core/wire/operations/set-data.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import { checkAccess, checkPath, checkSession, nextVersion, type PrepareContext } from './prepare-context.ts';
 import { draftOf } from './outstanding-changes.ts';

@@ -1,8 +1,8 @@
 /** Limits of quotas (ZooKeeperServer.checkQuota): soft ones are told of in the log, hard ones refuse. */
 
-import { ErrorCode } from '../../../model/error-code.ts';
-import { pathLineage } from '../../../model/zpath.ts';
-import { limitsPath, parseQuota, statsPath } from '../../../model/quota-nodes.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { pathLineage } from '../../../core/model/zpath.ts';
+import { limitsPath, parseQuota, statsPath } from '../../../core/model/quota-nodes.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import type { PrepareContext } from './prepare-context.ts';
 import { refuse } from '../refusal.ts';

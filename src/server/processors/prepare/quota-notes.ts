@@ -1,7 +1,7 @@
 /** Lines in the log about quotas that are passed (ZooKeeperServer.checkQuota, RateLogger): seldom, however often that happens. */
 
-import type { Clock } from '../../../base/clock.ts';
-import type { Logger } from '../../../base/logger.ts';
+import type { Clock } from '../../../core/base/clock.ts';
+import type { Logger } from '../../../core/base/logger.ts';
 import type { QuotaNote } from './prepare-context.ts';
 
 const EVERY_MS = 60_000;

@@ -3,9 +3,9 @@
  * tolerates them, but they crash older Apache servers that follow our leader or start on our data directory.
  */
 
-import { decodeUtf8 } from '../../../base/text.ts';
-import { ErrorCode } from '../../../model/error-code.ts';
-import { limitsPath, QUOTA_ROOT, quotaSubject, statsPath } from '../../../model/quota-nodes.ts';
+import { decodeUtf8 } from '../../../core/base/text.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { limitsPath, QUOTA_ROOT, quotaSubject, statsPath } from '../../../core/model/quota-nodes.ts';
 import { refuse } from '../refusal.ts';
 
 /** These would describe a quota on the empty path. */

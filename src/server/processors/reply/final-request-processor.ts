@@ -4,11 +4,11 @@
  * Must hold: events of a change are sent before any answer that shows it.
  */
 
-import { ErrorCode } from '../../../model/error-code.ts';
-import type { Id } from '../../../model/acl.ts';
-import { Perms } from '../../../model/acl.ts';
-import { KeeperError, WireError } from '../../../model/errors.ts';
-import { Xid } from '../../../wire/records/headers.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import type { Id } from '../../../core/model/acl.ts';
+import { Perms } from '../../../core/model/acl.ts';
+import { KeeperError, WireError } from '../../../core/model/errors.ts';
+import { Xid } from '../../../core/wire/records/headers.ts';
 import type { ApplyResult, TreeReader } from '../../tree/tree-reader.ts';
 import type { TreeChange } from '../../tree/changes.ts';
 import type { ConnectionKey, WatchNotice, WatchManagers } from '../../watches/watch-managers.ts';

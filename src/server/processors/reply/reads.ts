@@ -1,19 +1,19 @@
 /** Reads of nodes (FinalRequestProcessor), by the codes of their operations. */
 
-import { inOrderOfClone } from '../../../base/java-hash.ts';
-import { ErrorCode } from '../../../model/error-code.ts';
-import { Perms, type Acl, type Id } from '../../../model/acl.ts';
-import { KeeperError } from '../../../model/errors.ts';
+import { inOrderOfClone } from '../../../core/base/java-hash.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { Perms, type Acl, type Id } from '../../../core/model/acl.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
 import { refuse } from '../refusal.ts';
-import { nullableUstring, type Codec } from '../../../wire/jute/codec.ts';
-import { permsOf, type Operation } from '../../../wire/operation.ts';
-import { exists, PathWatchRequest } from '../../../wire/operations/exists.ts';
-import { getAcl } from '../../../wire/operations/get-acl.ts';
-import { getChildren, getChildren2 } from '../../../wire/operations/get-children.ts';
-import { getData } from '../../../wire/operations/get-data.ts';
-import { multiRead, type MultiReadOp, type MultiResult } from '../../../wire/operations/multi.ts';
-import { getAllChildrenNumber, getEphemerals, whoAmI } from '../../../wire/operations/queries.ts';
-import { StatRecord } from '../../../wire/records/shared.ts';
+import { nullableUstring, type Codec } from '../../../core/wire/jute/codec.ts';
+import { permsOf, type Operation } from '../../../core/wire/operation.ts';
+import { exists, PathWatchRequest } from '../../../core/wire/operations/exists.ts';
+import { getAcl } from '../../../core/wire/operations/get-acl.ts';
+import { getChildren, getChildren2 } from '../../../core/wire/operations/get-children.ts';
+import { getData } from '../../../core/wire/operations/get-data.ts';
+import { multiRead, type MultiReadOp, type MultiResult } from '../../../core/wire/operations/multi.ts';
+import { getAllChildrenNumber, getEphemerals, whoAmI } from '../../../core/wire/operations/queries.ts';
+import { StatRecord } from '../../../core/wire/records/shared.ts';
 import type { ServedNode } from '../../tree/tree-reader.ts';
 import { Op } from '../request.ts';
 import {

@@ -1,8 +1,8 @@
 /** Frames that go to clients. */
 
-import type { Codec } from '../../../wire/jute/codec.ts';
-import { JuteWriter } from '../../../wire/jute/jute-writer.ts';
-import { Xid } from '../../../wire/records/headers.ts';
+import type { Codec } from '../../../core/wire/jute/codec.ts';
+import { JuteWriter } from '../../../core/wire/jute/jute-writer.ts';
+import { Xid } from '../../../core/wire/records/headers.ts';
 
 const HEADER_BYTES = 20;
 const SCRATCH_BYTES = 64 * 1024;

@@ -1,11 +1,11 @@
 /** What answering has at hand, and how answers look before they become frames. */
 
-import { ErrorCode } from '../../../model/error-code.ts';
-import type { Acl, Id } from '../../../model/acl.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import type { Acl, Id } from '../../../core/model/acl.ts';
 import { refuse } from '../refusal.ts';
-import type { Codec } from '../../../wire/jute/codec.ts';
-import { JuteReader } from '../../../wire/jute/jute-reader.ts';
-import type { Operation } from '../../../wire/operation.ts';
+import type { Codec } from '../../../core/wire/jute/codec.ts';
+import { JuteReader } from '../../../core/wire/jute/jute-reader.ts';
+import type { Operation } from '../../../core/wire/operation.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import type { ConnectionKey, WatchNotice, WatchManagers } from '../../watches/watch-managers.ts';
 import type { AccessControl } from '../auth/access-control.ts';

@@ -1,9 +1,9 @@
 /** Requests about watches alone (FinalRequestProcessor), by the codes of their operations. */
 
-import { ErrorCode } from '../../../model/error-code.ts';
-import { WireError } from '../../../model/errors.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { WireError } from '../../../core/model/errors.ts';
 import { refuse } from '../refusal.ts';
-import { AddWatchMode, WatcherType } from '../../../model/watch.ts';
+import { AddWatchMode, WatcherType } from '../../../core/model/watch.ts';
 import {
   addWatch,
   checkWatches,
@@ -12,7 +12,7 @@ import {
   setWatches2,
   type SetWatches2Request,
   type SetWatchesRequest,
-} from '../../../wire/operations/watches.ts';
+} from '../../../core/wire/operations/watches.ts';
 import { reader, type Asked, type Reader, type ReplyTools } from './reply-tools.ts';
 
 const TYPES: ReadonlySet<number> = new Set(Object.values(WatcherType));

@@ -1,8 +1,8 @@
 /** Answers to writes, made of what applying them gave (FinalRequestProcessor). */
 
-import { invariant } from '../../../base/invariant.ts';
-import { Op, OPERATIONS } from '../../../wire/operations.ts';
-import { MultiRequest, MultiResponse, type MultiResult } from '../../../wire/operations/multi.ts';
+import { invariant } from '../../../core/base/invariant.ts';
+import { Op, OPERATIONS } from '../../../core/wire/operations.ts';
+import { MultiRequest, MultiResponse, type MultiResult } from '../../../core/wire/operations/multi.ts';
 import type { ApplyResult } from '../../tree/tree-reader.ts';
 import type { Request } from '../request.ts';
 import { answer, bodyOf, type Answer } from './reply-tools.ts';

@@ -3,7 +3,7 @@
  * switched on, a chance to be turned away that grows while the bucket is empty and shrinks while it is full.
  */
 
-import type { Random } from '../../../base/random.ts';
+import type { Random } from '../../../core/base/random.ts';
 
 export interface ConnectionThrottleOptions {
   /** The most tokens there may be; 0: nobody is held up. */

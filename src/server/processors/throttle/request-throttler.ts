@@ -4,8 +4,8 @@
  * connection, and what waited too long is turned away in its turn.
  */
 
-import type { CancelTimer, Clock } from '../../../base/clock.ts';
-import { ErrorCode } from '../../../model/error-code.ts';
+import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { ConnectionKey } from '../../watches/watch-managers.ts';
 import { Op, type Request } from '../request.ts';
 import type { ServerStats } from '../stats.ts';

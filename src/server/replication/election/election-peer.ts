@@ -4,7 +4,7 @@
  * `deadlineMs` has come.
  */
 
-import type { EventSink } from '../../../model/server-events.ts';
+import type { EventSink } from '../../../core/model/server-events.ts';
 import type { PeerAuth } from '../quorum/peer-auth.ts';
 import type { Endpoint } from '../quorum/server-spec.ts';
 import type { Membership } from '../quorum/membership.ts';

@@ -1,9 +1,9 @@
 /** Events out of an election: notifications, each change of this server's vote with its reason, and the outcome. It only reads. */
 
-import type { EventSink, VotedFor } from '../../../model/server-events.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { decodeNotification, STATE } from '../../../wire/quorum/notification.ts';
-import { QuorumWireError } from '../../../wire/quorum/quorum-wire-error.ts';
+import type { EventSink, VotedFor } from '../../../core/model/server-events.ts';
+import { formatId } from '../../../core/model/zxid.ts';
+import { decodeNotification, STATE } from '../../../core/wire/quorum/notification.ts';
+import { QuorumWireError } from '../../../core/wire/quorum/quorum-wire-error.ts';
 import type { ElectionEffects } from './election-effects.ts';
 import type { FastLeaderElection } from './fast-leader-election.ts';
 import { votersOf } from './memberships.ts';

@@ -4,9 +4,9 @@
  * its vote never falls behind what it has itself, and it ends only with a quorum of every configuration in force.
  */
 
-import type { Logger } from '../../../base/logger.ts';
-import { STATE, decodeNotification, encodeNotification, type Notification } from '../../../wire/quorum/notification.ts';
-import { QuorumWireError } from '../../../wire/quorum/quorum-wire-error.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import { STATE, decodeNotification, encodeNotification, type Notification } from '../../../core/wire/quorum/notification.ts';
+import { QuorumWireError } from '../../../core/wire/quorum/quorum-wire-error.ts';
 import { readAgreed } from '../quorum/agreed.ts';
 import { formatMembership, type Membership } from '../quorum/membership.ts';
 import { Answered } from './answered.ts';

@@ -4,10 +4,10 @@
  * came. Must hold: never more than one message waits for a server, and it is the newest.
  */
 
-import type { Logger } from '../../../base/logger.ts';
-import { ElectionFrameDecoder, electionFrame } from '../../../wire/quorum/election-frame.ts';
-import { GreetingReader, encodeGreeting, type Greeting } from '../../../wire/quorum/election-greeting.ts';
-import { QuorumWireError } from '../../../wire/quorum/quorum-wire-error.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import { ElectionFrameDecoder, electionFrame } from '../../../core/wire/quorum/election-frame.ts';
+import { GreetingReader, encodeGreeting, type Greeting } from '../../../core/wire/quorum/election-greeting.ts';
+import { QuorumWireError } from '../../../core/wire/quorum/quorum-wire-error.ts';
 import type { AuthEnd, AuthExchange, AuthProgress, PeerAuth } from '../quorum/peer-auth.ts';
 import type { Endpoint } from '../quorum/server-spec.ts';
 import type { ElectionLink, NetworkEffect, NetworkInput } from './network.ts';

@@ -3,7 +3,7 @@
  * firewall, or a machine that is off. Must hold: members that start one after the other, or are restarted, fill no log.
  */
 
-import type { Logger } from '../../../base/logger.ts';
+import type { Logger } from '../../../core/base/logger.ts';
 
 const WARN_AFTER_MS = 10_000;
 const AGAIN_AFTER_MS = 60_000;

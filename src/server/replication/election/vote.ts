@@ -1,6 +1,6 @@
 /** Votes: their order, when two are the same, and how they are counted (Vote, FastLeaderElection.totalOrderPredicate). */
 
-import { STATE, type Notification } from '../../../wire/quorum/notification.ts';
+import { STATE, type Notification } from '../../../core/wire/quorum/notification.ts';
 import { VoteTracker } from '../quorum/vote-tracker.ts';
 import type { Memberships } from './memberships.ts';
 

@@ -3,8 +3,8 @@
  * in zxid order once a quorum has them, and answers each sync after the proposals that preceded it.
  */
 
-import { invariant } from '../../../base/invariant.ts';
-import { counterOf, formatId, makeZxid } from '../../../model/zxid.ts';
+import { invariant } from '../../../core/base/invariant.ts';
+import { counterOf, formatId, makeZxid } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderMessage, LinkId } from '../messages.ts';
 import { SyncLimitCheck } from '../sync-limit-check.ts';

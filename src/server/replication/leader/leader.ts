@@ -6,8 +6,8 @@
  * every learner is told everything in one order, from where its own log ends.
  */
 
-import { invariant } from '../../../base/invariant.ts';
-import { counterOf, epochOf, formatId, makeZxid } from '../../../model/zxid.ts';
+import { invariant } from '../../../core/base/invariant.ts';
+import { counterOf, epochOf, formatId, makeZxid } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderEffects, Task } from '../effects.ts';
 import type { LearnerMessage, LinkId } from '../messages.ts';

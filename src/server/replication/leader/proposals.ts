@@ -4,8 +4,8 @@
  * Must hold: nothing is committed that a quorum, and this server itself, does not have on disk.
  */
 
-import { invariant } from '../../../base/invariant.ts';
-import { formatId } from '../../../model/zxid.ts';
+import { invariant } from '../../../core/base/invariant.ts';
+import { formatId } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
 import type { QuorumRule } from '../messages.ts';
 

@@ -5,7 +5,7 @@
  * without a hole on what the learner keeps.
  */
 
-import { counterOf, epochOf } from '../../../model/zxid.ts';
+import { counterOf, epochOf } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderMessage } from '../messages.ts';
 

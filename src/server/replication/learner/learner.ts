@@ -4,7 +4,7 @@
  * before it is durable; the epoch is this server's own only when it has all of the leader's history on disk.
  */
 
-import { counterOf, epochOf, formatId, makeZxid } from '../../../model/zxid.ts';
+import { counterOf, epochOf, formatId, makeZxid } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LearnerEffects, LearnerEvent, LearnerStep, Task } from '../effects.ts';
 import type { ForwardedRequest, LeaderMessage, LearnerMessage, TouchedSession } from '../messages.ts';

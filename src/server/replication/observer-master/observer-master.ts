@@ -4,7 +4,7 @@
  * Must hold: an observer is told only what is committed, all of it in one order, from where its own log ends.
  */
 
-import { makeZxid } from '../../../model/zxid.ts';
+import { makeZxid } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderEffects, Task } from '../effects.ts';
 import type { CommittedLog } from '../leader/committed-log.ts';

@@ -3,7 +3,7 @@
  * java.util.Properties. For ids below 12 that is ascending; configurations are compared as text, so it must be the same.
  */
 
-import { binsOfHashMap, inHashOrder, javaHashOfText } from '../../../base/java-hash.ts';
+import { binsOfHashMap, inHashOrder, javaHashOfText } from '../../../core/base/java-hash.ts';
 
 /** Properties begins with 16 bins; its ConcurrentHashMap grows one item earlier than a HashMap does. */
 const FIRST_BINS = 16;

@@ -6,7 +6,7 @@
 import { ConfigError } from '../../config/config-error.ts';
 import { parseProperties } from '../../config/properties.ts';
 import { inLongMapOrder, inPropertiesOrder } from './java-order.ts';
-import { hierarchical, majority, type Grouping, type QuorumVerifier } from '../../../model/quorum.ts';
+import { hierarchical, majority, type Grouping, type QuorumVerifier } from '../../../core/model/quorum.ts';
 import { formatServerSpec, parseServerSpec, sameServer, type ServerSpec, type SpecOptions } from './server-spec.ts';
 
 export interface Membership {

@@ -1,7 +1,7 @@
 /** A connection of the simulated network as members and clients see sockets: it can be paused, and tells of its end once. */
 
-import { concatBytes } from '../../../../src/base/bytes.ts';
-import type { ClientSocket, SocketHandler } from '../../../../src/ensemble/clients/listener.ts';
+import { concatBytes } from '../../../../src/core/base/bytes.ts';
+import type { ClientSocket, SocketHandler } from '../../../../src/server/clients/listener.ts';
 import type { Scheduler } from '../scheduler.ts';
 import type { SimHandler, SimSocket } from '../sim-network.ts';
 

@@ -4,7 +4,7 @@
  * is. In: time, a workload by chance. Out: a record.
  */
 
-import { below, type Random } from '../../../../src/base/random.ts';
+import { below, type Random } from '../../../../src/core/base/random.ts';
 import { ask } from '../../../interop/server-conversation.ts';
 import { connectRequestPayload, jute, parseReply } from '../../../support/raw-client.ts';
 import type { Scheduler } from '../scheduler.ts';

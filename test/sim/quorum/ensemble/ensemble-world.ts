@@ -4,10 +4,10 @@
  * Must hold: the same seed gives the same run.
  */
 
-import { below, seededRandom, type Random } from '../../../../src/base/random.ts';
-import { formatId } from '../../../../src/model/zxid.ts';
-import { parseZooCfg, type ZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
-import type { Membership } from '../../../../src/ensemble/replication/quorum/membership.ts';
+import { below, seededRandom, type Random } from '../../../../src/core/base/random.ts';
+import { formatId } from '../../../../src/core/model/zxid.ts';
+import { parseZooCfg, type ZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
+import type { Membership } from '../../../../src/server/replication/quorum/membership.ts';
 import { Scheduler } from '../scheduler.ts';
 import { SimNetwork } from '../sim-network.ts';
 import { EnsembleClient } from './ensemble-client.ts';

@@ -1,6 +1,6 @@
 /** What goes wrong in a run: a plan made beforehand from the seed, so that single faults can be left out. */
 
-import { below, type Random } from '../../../../src/base/random.ts';
+import { below, type Random } from '../../../../src/core/base/random.ts';
 
 /** What happens to one process, or to all of them. */
 export type ProcessFault =

@@ -4,14 +4,14 @@
  * the moment at which it breaks; in the end, the history.
  */
 
-import { counterOf, epochOf, formatId } from '../../../../src/model/zxid.ts';
+import { counterOf, epochOf, formatId } from '../../../../src/core/model/zxid.ts';
 import {
   formatMembership,
   parseMembershipText,
   type Membership,
-} from '../../../../src/ensemble/replication/quorum/membership.ts';
-import { decodeTransaction, encodeTransaction } from '../../../../src/ensemble/txn/transaction-codec.ts';
-import type { Transaction } from '../../../../src/ensemble/txn/transaction.ts';
+} from '../../../../src/server/replication/quorum/membership.ts';
+import { decodeTransaction, encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
+import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 
 /** ZooDefs.OpCode.reconfig, as a transaction */
 const RECONFIG = 16;

@@ -3,10 +3,10 @@
  * trees, and every answer must be what that tree says at the answer's zxid. Out: what does not fit.
  */
 
-import { formatId } from '../../../../src/model/zxid.ts';
-import type { ApplyResult } from '../../../../src/ensemble/tree/tree-reader.ts';
-import type { Stat } from '../../../../src/model/stat.ts';
-import type { Transaction, TxnBody } from '../../../../src/ensemble/txn/transaction.ts';
+import { formatId } from '../../../../src/core/model/zxid.ts';
+import type { ApplyResult } from '../../../../src/server/tree/tree-reader.ts';
+import type { Stat } from '../../../../src/core/model/stat.ts';
+import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { SimpleTree } from '../../../unit/ensemble/tree/simple-tree.ts';
 import type { Call, EnsembleClient, WatchRecord } from './ensemble-client.ts';
 import type { History, Proposed } from './history.ts';

@@ -1,9 +1,9 @@
 /** The ports of a simulated member: elections, the leader port, and clients, all on the simulated network. */
 
-import type { Listener, SocketHandler } from '../../../../src/ensemble/clients/listener.ts';
-import type { ElectionNetwork, QuorumNetwork } from '../../../../src/ensemble/peer/quorum-network.ts';
-import type { NetworkEffect, NetworkInput } from '../../../../src/ensemble/replication/election/network.ts';
-import { makeMembership, type Membership } from '../../../../src/ensemble/replication/quorum/membership.ts';
+import type { Listener, SocketHandler } from '../../../../src/server/clients/listener.ts';
+import type { ElectionNetwork, QuorumNetwork } from '../../../../src/server/peer/quorum-network.ts';
+import type { NetworkEffect, NetworkInput } from '../../../../src/server/replication/election/network.ts';
+import { makeMembership, type Membership } from '../../../../src/server/replication/quorum/membership.ts';
 import type { Scheduler } from '../scheduler.ts';
 import type { SimHandler, SimNetwork, SimSocket } from '../sim-network.ts';
 import { CarriedSocket, type Enter } from './carried-socket.ts';

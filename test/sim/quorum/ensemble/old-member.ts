@@ -3,7 +3,7 @@
  * the reader of configurations). Out: whose turn it is, for that reader.
  */
 
-import { ConfigError } from '../../../../src/ensemble/config/config-error.ts';
+import { ConfigError } from '../../../../src/server/config/config-error.ts';
 
 let isOld = (): boolean => false;
 

@@ -3,16 +3,16 @@
  * from whose turn it is: everything that happens in a process happens between two steps of the simulation.
  */
 
-import { epochOf, formatId } from '../../../../src/model/zxid.ts';
-import { Configurations } from '../../../../src/ensemble/peer/configurations.ts';
-import { StoredDatabase } from '../../../../src/ensemble/peer/stored-database.ts';
-import type { LeaderEffects } from '../../../../src/ensemble/replication/effects.ts';
-import { Leader } from '../../../../src/ensemble/replication/leader/leader.ts';
-import { Learner } from '../../../../src/ensemble/replication/learner/learner.ts';
-import type { LinkId } from '../../../../src/ensemble/replication/messages.ts';
-import type { Membership } from '../../../../src/ensemble/replication/quorum/membership.ts';
-import { ZkDatabase } from '../../../../src/ensemble/tree/zk-database.ts';
-import type { Transaction } from '../../../../src/ensemble/txn/transaction.ts';
+import { epochOf, formatId } from '../../../../src/core/model/zxid.ts';
+import { Configurations } from '../../../../src/server/peer/configurations.ts';
+import { StoredDatabase } from '../../../../src/server/peer/stored-database.ts';
+import type { LeaderEffects } from '../../../../src/server/replication/effects.ts';
+import { Leader } from '../../../../src/server/replication/leader/leader.ts';
+import { Learner } from '../../../../src/server/replication/learner/learner.ts';
+import type { LinkId } from '../../../../src/server/replication/messages.ts';
+import type { Membership } from '../../../../src/server/replication/quorum/membership.ts';
+import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
+import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import type { Life } from './sim-member.ts';
 
 export interface Watcher {

@@ -3,8 +3,8 @@
  * are for reads and writes. In: time. Out: what a read-only server must not do.
  */
 
-import { below, seededRandom, type Random } from '../../../../src/base/random.ts';
-import { formatId } from '../../../../src/model/zxid.ts';
+import { below, seededRandom, type Random } from '../../../../src/core/base/random.ts';
+import { formatId } from '../../../../src/core/model/zxid.ts';
 import { ask } from '../../../interop/server-conversation.ts';
 import { connectRequestPayload, jute, parseReply } from '../../../support/raw-client.ts';
 import type { Scheduler } from '../scheduler.ts';

@@ -3,18 +3,18 @@
  * too fast or too slow; it can be killed, lose its power, or stand still. In: faults. Out: the real Member at work.
  */
 
-import { below, seededRandom, type Random } from '../../../../src/base/random.ts';
-import type { Clock } from '../../../../src/base/clock.ts';
-import { silentLogger, type Logger } from '../../../../src/base/logger.ts';
-import type { ZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
-import { QuorumPeer, type QuorumPeerEnvironment } from '../../../../src/ensemble/peer/quorum-peer.ts';
-import type { StoredDatabase } from '../../../../src/ensemble/peer/stored-database.ts';
+import { below, seededRandom, type Random } from '../../../../src/core/base/random.ts';
+import type { Clock } from '../../../../src/core/base/clock.ts';
+import { silentLogger, type Logger } from '../../../../src/core/base/logger.ts';
+import type { ZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
+import { QuorumPeer, type QuorumPeerEnvironment } from '../../../../src/server/peer/quorum-peer.ts';
+import type { StoredDatabase } from '../../../../src/server/peer/stored-database.ts';
 import {
   formatMembership,
   makeMembership,
   type Membership,
-} from '../../../../src/ensemble/replication/quorum/membership.ts';
-import type { ServerSpec } from '../../../../src/ensemble/replication/quorum/server-spec.ts';
+} from '../../../../src/server/replication/quorum/membership.ts';
+import type { ServerSpec } from '../../../../src/server/replication/quorum/server-spec.ts';
 import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import { SimDisk } from '../../sim-disk.ts';

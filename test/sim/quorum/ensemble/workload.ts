@@ -1,6 +1,6 @@
 /** What simulated clients ask: a few nodes that everybody fights for, ephemerals, sequences, multis, syncs, watches. */
 
-import { below, type Random } from '../../../../src/base/random.ts';
+import { below, type Random } from '../../../../src/core/base/random.ts';
 import { jute } from '../../../support/raw-client.ts';
 import { ask } from '../../../interop/server-conversation.ts';
 

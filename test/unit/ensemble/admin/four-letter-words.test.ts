@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { answerWord } from '../../../../src/ensemble/admin/four-letter-words.ts';
-import { javaDouble } from '../../../../src/ensemble/admin/java-text.ts';
-import { SERVER_VERSION } from '../../../../src/ensemble/admin/version.ts';
+import { answerWord } from '../../../../src/server/admin/four-letter-words.ts';
+import { javaDouble } from '../../../../src/server/admin/java-text.ts';
+import { SERVER_VERSION } from '../../../../src/server/admin/version.ts';
 import { ask } from '../../../interop/server-conversation.ts';
 import { Harness } from '../server/harness.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { metricsHandler } from '../../../../src/ensemble/admin/http/answer.ts';
+import { metricsHandler } from '../../../../src/server/admin/http/answer.ts';
 
 test('a member without a leader can be scraped, so that Prometheus counts it as up', async () => {
   const answer = metricsHandler({ view: null });

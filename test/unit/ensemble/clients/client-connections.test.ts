@@ -1,8 +1,8 @@
 /** The connections of a member outlive the epochs in which their requests were taken. */
 
 import { expect, test } from 'vitest';
-import { ClientConnection, type ConnectionOwner } from '../../../../src/ensemble/clients/client-connection.ts';
-import { ClientConnections } from '../../../../src/ensemble/clients/client-connections.ts';
+import { ClientConnection, type ConnectionOwner } from '../../../../src/server/clients/client-connection.ts';
+import { ClientConnections } from '../../../../src/server/clients/client-connections.ts';
 import { settle, TestClient } from '../server/harness.ts';
 
 function connected(

@@ -1,13 +1,13 @@
 /** Which ports are opened, with what, and what counts before a handshake is over. */
 
 import { describe, expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { ClientPorts } from '../../../../src/ensemble/clients/client-ports.ts';
-import { readClientPortSettings } from '../../../../src/ensemble/config/client-port-settings.ts';
-import { parseZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
-import { ClientConnections } from '../../../../src/ensemble/clients/client-connections.ts';
-import type { ListenOptions } from '../../../../src/ensemble/clients/listener.ts';
-import { ServerStats } from '../../../../src/ensemble/processors/stats.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { ClientPorts } from '../../../../src/server/clients/client-ports.ts';
+import { readClientPortSettings } from '../../../../src/server/config/client-port-settings.ts';
+import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
+import { ClientConnections } from '../../../../src/server/clients/client-connections.ts';
+import type { ListenOptions } from '../../../../src/server/clients/listener.ts';
+import { ServerStats } from '../../../../src/server/processors/stats.ts';
 import { TestClock } from '../server/harness.ts';
 
 const stores = 'ssl.keyStore.location=/k.pem\nssl.trustStore.location=/t.pem\n';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { parseProperties } from '../../../../src/ensemble/config/properties.ts';
-import { keysWithComments, withWordOnComments } from '../../../../src/ensemble/config/trailing-comments.ts';
-import { readSettings } from '../../../../src/ensemble/config/settings.ts';
-import { parseZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
+import { parseProperties } from '../../../../src/server/config/properties.ts';
+import { keysWithComments, withWordOnComments } from '../../../../src/server/config/trailing-comments.ts';
+import { readSettings } from '../../../../src/server/config/settings.ts';
+import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
 
 const base = 'dataDir=/data\nclientPort=2181\n';
 

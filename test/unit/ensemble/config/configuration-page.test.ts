@@ -2,21 +2,21 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { readAdminSettings } from '../../../../src/ensemble/config/admin-settings.ts';
-import { ConfigError } from '../../../../src/ensemble/config/config-error.ts';
-import { readMemberSettings } from '../../../../src/ensemble/config/member-settings.ts';
-import type { KeyRow } from '../../../../src/ensemble/config/keys/key-row.ts';
-import { KEY_TABLES } from '../../../../src/ensemble/config/keys/keys.ts';
+import { readAdminSettings } from '../../../../src/server/config/admin-settings.ts';
+import { ConfigError } from '../../../../src/server/config/config-error.ts';
+import { readMemberSettings } from '../../../../src/server/config/member-settings.ts';
+import type { KeyRow } from '../../../../src/server/config/keys/key-row.ts';
+import { KEY_TABLES } from '../../../../src/server/config/keys/keys.ts';
 import {
   leftOutProperties,
   refuseMissingParts,
   unknownProperties,
-} from '../../../../src/ensemble/config/known-keys.ts';
-import { readQuorumSasl } from '../../../../src/ensemble/config/quorum-sasl-settings.ts';
-import { readQuorumTls } from '../../../../src/ensemble/config/quorum-tls-settings.ts';
-import { readSettings } from '../../../../src/ensemble/config/settings.ts';
-import { readTlsSettings } from '../../../../src/ensemble/config/tls-settings.ts';
-import { parseZooCfg, zooCfgKeys } from '../../../../src/ensemble/config/zoo-cfg.ts';
+} from '../../../../src/server/config/known-keys.ts';
+import { readQuorumSasl } from '../../../../src/server/config/quorum-sasl-settings.ts';
+import { readQuorumTls } from '../../../../src/server/config/quorum-tls-settings.ts';
+import { readSettings } from '../../../../src/server/config/settings.ts';
+import { readTlsSettings } from '../../../../src/server/config/tls-settings.ts';
+import { parseZooCfg, zooCfgKeys } from '../../../../src/server/config/zoo-cfg.ts';
 
 interface Row {
   readonly key: string;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { checkJaas, saslLogin, saslUsers } from '../../../../src/ensemble/config/jaas-file.ts';
+import { checkJaas, saslLogin, saslUsers } from '../../../../src/server/config/jaas-file.ts';
 
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule';
 

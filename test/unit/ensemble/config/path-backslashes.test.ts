@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findBackslashProblems } from '../../../../src/ensemble/config/path-backslashes.ts';
+import { findBackslashProblems } from '../../../../src/server/config/path-backslashes.ts';
 
 const { raw } = String;
 

@@ -1,9 +1,9 @@
 /** What zoo.cfg says of the connections between members: over TLS or in the clear, and who proves who they are. */
 
 import { describe, expect, test } from 'vitest';
-import { readQuorumSasl } from '../../../../src/ensemble/config/quorum-sasl-settings.ts';
-import { readQuorumTls } from '../../../../src/ensemble/config/quorum-tls-settings.ts';
-import { parseZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
+import { readQuorumSasl } from '../../../../src/server/config/quorum-sasl-settings.ts';
+import { readQuorumTls } from '../../../../src/server/config/quorum-tls-settings.ts';
+import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
 
 const read = <T>(reader: (properties: ReadonlyMap<string, string>) => T, keys: string): T =>
   reader(parseZooCfg(`dataDir=/data\nclientPort=2181\n${keys}`).properties);

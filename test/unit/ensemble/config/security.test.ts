@@ -1,9 +1,9 @@
 /** Keys of TLS and of demanded authentication: what is read, and what is refused by name. */
 
 import { describe, expect, test } from 'vitest';
-import { readClientPortSettings } from '../../../../src/ensemble/config/client-port-settings.ts';
-import { checkEnforcedSchemes, readSecuritySettings } from '../../../../src/ensemble/config/security-settings.ts';
-import { readTlsSettings } from '../../../../src/ensemble/config/tls-settings.ts';
+import { readClientPortSettings } from '../../../../src/server/config/client-port-settings.ts';
+import { checkEnforcedSchemes, readSecuritySettings } from '../../../../src/server/config/security-settings.ts';
+import { readTlsSettings } from '../../../../src/server/config/tls-settings.ts';
 
 const properties = (keys: Record<string, string>) =>
   new Map(Object.entries(keys).map(([key, value]) => [`zookeeper.${key}`, value]));

@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { parseZooCfg, type ZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
-import { readSettings, type Settings } from '../../../../src/ensemble/config/settings.ts';
-import { logEntry, logHeader, readLog } from '../../../../src/ensemble/log/log-format.ts';
-import { recover } from '../../../../src/ensemble/log/recovery.ts';
-import { snapshotChunks } from '../../../../src/ensemble/log/snapshot-writer.ts';
-import { StorageError } from '../../../../src/ensemble/log/storage-error.ts';
-import { encodeTransaction } from '../../../../src/ensemble/txn/transaction-codec.ts';
+import { parseZooCfg, type ZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
+import { readSettings, type Settings } from '../../../../src/server/config/settings.ts';
+import { logEntry, logHeader, readLog } from '../../../../src/server/log/log-format.ts';
+import { recover } from '../../../../src/server/log/recovery.ts';
+import { snapshotChunks } from '../../../../src/server/log/snapshot-writer.ts';
+import { StorageError } from '../../../../src/server/log/storage-error.ts';
+import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import { memoryDisk, type MemoryDisk } from './memory-disk.ts';
 import { codecs, fileBytes, newDatabase, writeDirectory, type Written } from './writing.ts';
 

@@ -8,10 +8,10 @@ import {
   logsOf,
   snapshotName,
   snapshotsOf,
-} from '../../../../src/ensemble/log/file-names.ts';
-import { purge } from '../../../../src/ensemble/log/purge.ts';
-import { recover } from '../../../../src/ensemble/log/recovery.ts';
-import { snapshotChunks } from '../../../../src/ensemble/log/snapshot-writer.ts';
+} from '../../../../src/server/log/file-names.ts';
+import { purge } from '../../../../src/server/log/purge.ts';
+import { recover } from '../../../../src/server/log/recovery.ts';
+import { snapshotChunks } from '../../../../src/server/log/snapshot-writer.ts';
 import { memoryDisk } from './memory-disk.ts';
 import { codecs, fileBytes, newDatabase, writeDirectory } from './writing.ts';
 

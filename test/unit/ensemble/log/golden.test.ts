@@ -2,12 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { readLog } from '../../../../src/ensemble/log/log-format.ts';
-import { recover } from '../../../../src/ensemble/log/recovery.ts';
-import { snapshotChunks } from '../../../../src/ensemble/log/snapshot-writer.ts';
-import { ZkDatabase } from '../../../../src/ensemble/tree/zk-database.ts';
-import { encodeTransaction } from '../../../../src/ensemble/txn/transaction-codec.ts';
-import { formatId } from '../../../../src/model/zxid.ts';
+import { readLog } from '../../../../src/server/log/log-format.ts';
+import { recover } from '../../../../src/server/log/recovery.ts';
+import { snapshotChunks } from '../../../../src/server/log/snapshot-writer.ts';
+import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
+import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
+import { formatId } from '../../../../src/core/model/zxid.ts';
 import { walkTree } from '../tree/walk.ts';
 import { memoryDisk } from './memory-disk.ts';
 import { codecs } from './writing.ts';

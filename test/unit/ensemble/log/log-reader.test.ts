@@ -1,12 +1,12 @@
 /** A log read in pieces says the same as one read whole, wherever it is cut or spoiled. */
 
 import { expect, test } from 'vitest';
-import { below, seededRandom } from '../../../../src/base/random.ts';
-import { logEntry, logHeader, readLog, type Damage } from '../../../../src/ensemble/log/log-format.ts';
-import { readLogFile } from '../../../../src/ensemble/log/log-reader.ts';
-import { isAllZero } from '../../../../src/ensemble/log/log-tail.ts';
-import { StorageError } from '../../../../src/ensemble/log/storage-error.ts';
-import { encodeTransaction } from '../../../../src/ensemble/txn/transaction-codec.ts';
+import { below, seededRandom } from '../../../../src/core/base/random.ts';
+import { logEntry, logHeader, readLog, type Damage } from '../../../../src/server/log/log-format.ts';
+import { readLogFile } from '../../../../src/server/log/log-reader.ts';
+import { isAllZero } from '../../../../src/server/log/log-tail.ts';
+import { StorageError } from '../../../../src/server/log/storage-error.ts';
+import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import { memoryDisk } from './memory-disk.ts';
 
 interface Outcome {

@@ -1,9 +1,9 @@
 /** The end of a log: what a crash leaves is told from what somebody or something did to it. */
 
 import { describe, expect, test } from 'vitest';
-import { examineTail } from '../../../../src/ensemble/log/log-tail.ts';
-import { logEntry, logHeader, readLog, type Damage } from '../../../../src/ensemble/log/log-format.ts';
-import { encodeTransaction } from '../../../../src/ensemble/txn/transaction-codec.ts';
+import { examineTail } from '../../../../src/server/log/log-tail.ts';
+import { logEntry, logHeader, readLog, type Damage } from '../../../../src/server/log/log-format.ts';
+import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 
 const OFFSETS: number[] = [];
 const PAYLOAD_BYTES = 300;

@@ -1,6 +1,6 @@
 /** A disk in memory for tests: remembers what was synced, so that a power cut can be played. */
 
-import type { Storage, StorageFile } from '../../../../src/ensemble/log/storage.ts';
+import type { Storage, StorageFile } from '../../../../src/server/log/storage.ts';
 
 interface Content {
   bytes: Uint8Array;

@@ -1,16 +1,16 @@
 /** Recovery: what a crash may leave, what somebody may have done to the files, and what must be refused. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../../src/base/random.ts';
-import { InvariantError } from '../../../../src/base/invariant.ts';
-import { logEntry, readLog } from '../../../../src/ensemble/log/log-format.ts';
-import { snapshotName } from '../../../../src/ensemble/log/file-names.ts';
-import { recover, type Recovered } from '../../../../src/ensemble/log/recovery.ts';
-import { snapshotChunks, writeSnapshot } from '../../../../src/ensemble/log/snapshot-writer.ts';
-import { StorageError } from '../../../../src/ensemble/log/storage-error.ts';
-import { TxnLog } from '../../../../src/ensemble/log/txn-log.ts';
-import type { ZkDatabase } from '../../../../src/ensemble/tree/zk-database.ts';
-import { encodeTransaction } from '../../../../src/ensemble/txn/transaction-codec.ts';
+import { below, seededRandom } from '../../../../src/core/base/random.ts';
+import { InvariantError } from '../../../../src/core/base/invariant.ts';
+import { logEntry, readLog } from '../../../../src/server/log/log-format.ts';
+import { snapshotName } from '../../../../src/server/log/file-names.ts';
+import { recover, type Recovered } from '../../../../src/server/log/recovery.ts';
+import { snapshotChunks, writeSnapshot } from '../../../../src/server/log/snapshot-writer.ts';
+import { StorageError } from '../../../../src/server/log/storage-error.ts';
+import { TxnLog } from '../../../../src/server/log/txn-log.ts';
+import type { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
+import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import { walkTree } from '../tree/walk.ts';
 import { memoryDisk, type MemoryDisk } from './memory-disk.ts';
 import { codecs, fileBytes, newDatabase, plain, writeDirectory, type Written } from './writing.ts';

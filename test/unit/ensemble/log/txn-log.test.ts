@@ -1,10 +1,10 @@
 /** Writing the log: bytes, group commit, rolling, room made ahead, failures, power cuts. */
 
 import { describe, expect, test } from 'vitest';
-import { logEntry, readLog } from '../../../../src/ensemble/log/log-format.ts';
-import { recover } from '../../../../src/ensemble/log/recovery.ts';
-import { TxnLog } from '../../../../src/ensemble/log/txn-log.ts';
-import { encodeTransaction } from '../../../../src/ensemble/txn/transaction-codec.ts';
+import { logEntry, readLog } from '../../../../src/server/log/log-format.ts';
+import { recover } from '../../../../src/server/log/recovery.ts';
+import { TxnLog } from '../../../../src/server/log/txn-log.ts';
+import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import { memoryDisk } from './memory-disk.ts';
 import { codecs, fileBytes, newDatabase, writeDirectory } from './writing.ts';
 

@@ -1,13 +1,13 @@
 /** Writes data directories for tests. */
 
-import { seededRandom } from '../../../../src/base/random.ts';
-import { snapshotChunks } from '../../../../src/ensemble/log/snapshot-writer.ts';
-import { snapshotName } from '../../../../src/ensemble/log/file-names.ts';
-import { TxnLog } from '../../../../src/ensemble/log/txn-log.ts';
-import { ZkDatabase } from '../../../../src/ensemble/tree/zk-database.ts';
-import { encodeTransaction } from '../../../../src/ensemble/txn/transaction-codec.ts';
-import type { Transaction } from '../../../../src/ensemble/txn/transaction.ts';
-import { SnapshotCodecs } from '../../../../src/ensemble/log/compression.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { snapshotChunks } from '../../../../src/server/log/snapshot-writer.ts';
+import { snapshotName } from '../../../../src/server/log/file-names.ts';
+import { TxnLog } from '../../../../src/server/log/txn-log.ts';
+import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
+import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
+import type { Transaction } from '../../../../src/server/txn/transaction.ts';
+import { SnapshotCodecs } from '../../../../src/server/log/compression.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import { TxnMaker } from '../tree/txn-maker.ts';
 import { memoryDisk, type MemoryDisk } from './memory-disk.ts';

@@ -1,10 +1,10 @@
 /** The leader port of members that prove who they are: who gets through, and that nobody holds it open. */
 
 import { describe, expect, test } from 'vitest';
-import type { ClientSocket, SocketHandler } from '../../../../src/ensemble/clients/listener.ts';
-import { authenticatedNetwork } from '../../../../src/ensemble/peer/authenticated-network.ts';
-import type { QuorumNetwork } from '../../../../src/ensemble/peer/quorum-network.ts';
-import type { AuthExchange, PeerAuth } from '../../../../src/ensemble/replication/quorum/peer-auth.ts';
+import type { ClientSocket, SocketHandler } from '../../../../src/server/clients/listener.ts';
+import { authenticatedNetwork } from '../../../../src/server/peer/authenticated-network.ts';
+import type { QuorumNetwork } from '../../../../src/server/peer/quorum-network.ts';
+import type { AuthExchange, PeerAuth } from '../../../../src/server/replication/quorum/peer-auth.ts';
 
 const NO_BYTES = new Uint8Array(0);
 const RIGHT = 1;

@@ -1,14 +1,14 @@
 /** What a configuration that comes into force means for one server. */
 
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../../src/base/text.ts';
-import { Configurations, lastSeenAtStart } from '../../../../src/ensemble/peer/configurations.ts';
-import type { Memberships } from '../../../../src/ensemble/replication/election/memberships.ts';
+import { encodeUtf8 } from '../../../../src/core/base/text.ts';
+import { Configurations, lastSeenAtStart } from '../../../../src/server/peer/configurations.ts';
+import type { Memberships } from '../../../../src/server/replication/election/memberships.ts';
 import {
   formatMembership,
   parseMembershipText,
   type Membership,
-} from '../../../../src/ensemble/replication/quorum/membership.ts';
+} from '../../../../src/server/replication/quorum/membership.ts';
 
 /** @param members such as `1 2 3 4o`, where `o` is an observer; `2'` has moved */
 function membership(members: string, version: number): Membership {

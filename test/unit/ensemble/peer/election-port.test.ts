@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { listenForElections } from '../../../../src/ensemble/peer/election-port.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { listenForElections } from '../../../../src/server/peer/election-port.ts';
 import { settle, TestClock } from '../server/harness.ts';
 
 /** Taken until so many tries were made. */

@@ -1,13 +1,13 @@
 /** What a member counts about its elections and about those that it brings up to date. */
 
 import { describe, expect, test } from 'vitest';
-import { LearnerHandler } from '../../../../src/ensemble/peer/learner-handler.ts';
-import { Availability } from '../../../../src/ensemble/peer/availability.ts';
-import { LearnerSyncStats } from '../../../../src/ensemble/peer/learner-sync-stats.ts';
-import { learnerBytes } from '../../../../src/ensemble/peer/quorum-packet-codec.ts';
-import { ServerStats, type CounterName, type SummaryName } from '../../../../src/ensemble/processors/stats.ts';
-import type { LearnerMessage } from '../../../../src/ensemble/replication/messages.ts';
-import { ZkDatabase } from '../../../../src/ensemble/tree/zk-database.ts';
+import { LearnerHandler } from '../../../../src/server/peer/learner-handler.ts';
+import { Availability } from '../../../../src/server/peer/availability.ts';
+import { LearnerSyncStats } from '../../../../src/server/peer/learner-sync-stats.ts';
+import { learnerBytes } from '../../../../src/server/peer/quorum-packet-codec.ts';
+import { ServerStats, type CounterName, type SummaryName } from '../../../../src/server/processors/stats.ts';
+import type { LearnerMessage } from '../../../../src/server/replication/messages.ts';
+import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import { TestClient, TestClock } from '../server/harness.ts';
 
 const count = (stats: ServerStats, name: CounterName): number => new Map(stats.counters()).get(name) ?? NaN;

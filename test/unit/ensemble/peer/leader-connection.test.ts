@@ -1,12 +1,12 @@
 /** A learner that is sent a tree: however it is cut, faster than it takes it in, and with nothing behind it. */
 
 import { expect, test } from 'vitest';
-import { concatBytes } from '../../../../src/base/bytes.ts';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { contentChunks } from '../../../../src/ensemble/log/snapshot-writer.ts';
-import { LeaderConnection } from '../../../../src/ensemble/peer/leader-connection.ts';
-import { leaderBytes, signatureBytes } from '../../../../src/ensemble/peer/quorum-packet-codec.ts';
-import { ZkDatabase } from '../../../../src/ensemble/tree/zk-database.ts';
+import { concatBytes } from '../../../../src/core/base/bytes.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { contentChunks } from '../../../../src/server/log/snapshot-writer.ts';
+import { LeaderConnection } from '../../../../src/server/peer/leader-connection.ts';
+import { leaderBytes, signatureBytes } from '../../../../src/server/peer/quorum-packet-codec.ts';
+import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import { TxnMaker } from '../tree/txn-maker.ts';
 import { settle, TestClient } from '../server/harness.ts';
 

@@ -1,13 +1,13 @@
 /** A learner that calls a leader which does not answer. */
 
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { readMemberSettings } from '../../../../src/ensemble/config/member-settings.ts';
-import type { ClientSocket } from '../../../../src/ensemble/clients/listener.ts';
-import { Configurations } from '../../../../src/ensemble/peer/configurations.ts';
-import { LeaderConnector } from '../../../../src/ensemble/peer/leader-connector.ts';
-import type { QuorumNetwork } from '../../../../src/ensemble/peer/quorum-network.ts';
-import { parseMembershipText } from '../../../../src/ensemble/replication/quorum/membership.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { readMemberSettings } from '../../../../src/server/config/member-settings.ts';
+import type { ClientSocket } from '../../../../src/server/clients/listener.ts';
+import { Configurations } from '../../../../src/server/peer/configurations.ts';
+import { LeaderConnector } from '../../../../src/server/peer/leader-connector.ts';
+import type { QuorumNetwork } from '../../../../src/server/peer/quorum-network.ts';
+import { parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
 import { TestClient, TestClock } from '../server/harness.ts';
 
 const CONNECT_TIMEOUT_MS = 2_000;

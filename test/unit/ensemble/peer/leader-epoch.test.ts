@@ -1,14 +1,14 @@
 /** A leader that waits for followers who may have changed their minds (leader.maxTimeToWaitForEpoch). */
 
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { readMemberSettings } from '../../../../src/ensemble/config/member-settings.ts';
-import { Configurations } from '../../../../src/ensemble/peer/configurations.ts';
-import { LeaderEpoch } from '../../../../src/ensemble/peer/leader-epoch.ts';
-import type { PeerEpochParts } from '../../../../src/ensemble/peer/peer-epoch.ts';
-import { ServerStats } from '../../../../src/ensemble/processors/stats.ts';
-import { CommittedLog } from '../../../../src/ensemble/replication/leader/committed-log.ts';
-import { parseMembershipText } from '../../../../src/ensemble/replication/quorum/membership.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { readMemberSettings } from '../../../../src/server/config/member-settings.ts';
+import { Configurations } from '../../../../src/server/peer/configurations.ts';
+import { LeaderEpoch } from '../../../../src/server/peer/leader-epoch.ts';
+import type { PeerEpochParts } from '../../../../src/server/peer/peer-epoch.ts';
+import { ServerStats } from '../../../../src/server/processors/stats.ts';
+import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
+import { parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
 import { settle, TestClock } from '../server/harness.ts';
 
 async function waitingLeader(epochWaitMs: number): Promise<{

@@ -1,15 +1,15 @@
 /** How the leader sends a snapshot to a learner over a slow connection. */
 
 import { expect, test } from 'vitest';
-import { concatBytes } from '../../../../src/base/bytes.ts';
-import { contentChunks } from '../../../../src/ensemble/log/snapshot-writer.ts';
-import { LearnerHandler } from '../../../../src/ensemble/peer/learner-handler.ts';
-import { LearnerSyncStats } from '../../../../src/ensemble/peer/learner-sync-stats.ts';
-import { leaderBytes, signatureBytes } from '../../../../src/ensemble/peer/quorum-packet-codec.ts';
-import { ServerStats } from '../../../../src/ensemble/processors/stats.ts';
-import { ZkDatabase } from '../../../../src/ensemble/tree/zk-database.ts';
-import type { TxnBody } from '../../../../src/ensemble/txn/transaction.ts';
-import { OPEN_ACL } from '../../../../src/model/acl.ts';
+import { concatBytes } from '../../../../src/core/base/bytes.ts';
+import { contentChunks } from '../../../../src/server/log/snapshot-writer.ts';
+import { LearnerHandler } from '../../../../src/server/peer/learner-handler.ts';
+import { LearnerSyncStats } from '../../../../src/server/peer/learner-sync-stats.ts';
+import { leaderBytes, signatureBytes } from '../../../../src/server/peer/quorum-packet-codec.ts';
+import { ServerStats } from '../../../../src/server/processors/stats.ts';
+import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
+import type { TxnBody } from '../../../../src/server/txn/transaction.ts';
+import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
 import { TestClient } from '../server/harness.ts';
 
 const NODES = 14;

@@ -1,14 +1,14 @@
 /** Who connects to the leader port. */
 
 import { describe, expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import type { SocketHandler } from '../../../../src/ensemble/clients/listener.ts';
-import { LearnerHandlers, SILENT_MAX } from '../../../../src/ensemble/peer/learner-handlers.ts';
-import { LearnerSyncStats } from '../../../../src/ensemble/peer/learner-sync-stats.ts';
-import { learnerBytes } from '../../../../src/ensemble/peer/quorum-packet-codec.ts';
-import { ServerStats } from '../../../../src/ensemble/processors/stats.ts';
-import type { LinkId } from '../../../../src/ensemble/replication/messages.ts';
-import { ZkDatabase } from '../../../../src/ensemble/tree/zk-database.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import type { SocketHandler } from '../../../../src/server/clients/listener.ts';
+import { LearnerHandlers, SILENT_MAX } from '../../../../src/server/peer/learner-handlers.ts';
+import { LearnerSyncStats } from '../../../../src/server/peer/learner-sync-stats.ts';
+import { learnerBytes } from '../../../../src/server/peer/quorum-packet-codec.ts';
+import { ServerStats } from '../../../../src/server/processors/stats.ts';
+import type { LinkId } from '../../../../src/server/replication/messages.ts';
+import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import { settle, TestClient, TestClock } from '../server/harness.ts';
 
 const SILENCE_MS = 1_000;

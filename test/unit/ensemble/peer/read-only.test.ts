@@ -1,15 +1,15 @@
 /** A member that nobody answers: what it does for clients, by the clock. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { parseZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
-import type { ClientSocket, SocketHandler } from '../../../../src/ensemble/clients/listener.ts';
-import { QuorumPeer } from '../../../../src/ensemble/peer/quorum-peer.ts';
-import type { QuorumNetwork } from '../../../../src/ensemble/peer/quorum-network.ts';
-import { ReadOnlyRole } from '../../../../src/ensemble/roles/read-only-role.ts';
-import { parseMembershipText } from '../../../../src/ensemble/replication/quorum/membership.ts';
-import { OPERATIONS } from '../../../../src/wire/operations.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
+import type { ClientSocket, SocketHandler } from '../../../../src/server/clients/listener.ts';
+import { QuorumPeer } from '../../../../src/server/peer/quorum-peer.ts';
+import type { QuorumNetwork } from '../../../../src/server/peer/quorum-network.ts';
+import { ReadOnlyRole } from '../../../../src/server/roles/read-only-role.ts';
+import { parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
+import { OPERATIONS } from '../../../../src/core/wire/operations.ts';
 import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import { ask } from '../../../interop/server-conversation.ts';

@@ -1,9 +1,9 @@
 /** The ports for clients go where a server's own line has them. */
 
 import { expect, test } from 'vitest';
-import type { ClientPorts } from '../../../../src/ensemble/clients/client-ports.ts';
-import { ReconfiguredPorts } from '../../../../src/ensemble/peer/reconfigured-ports.ts';
-import { parseServerSpec, type ServerSpec } from '../../../../src/ensemble/replication/quorum/server-spec.ts';
+import type { ClientPorts } from '../../../../src/server/clients/client-ports.ts';
+import { ReconfiguredPorts } from '../../../../src/server/peer/reconfigured-ports.ts';
+import { parseServerSpec, type ServerSpec } from '../../../../src/server/replication/quorum/server-spec.ts';
 
 const line = (clients: string): ServerSpec => parseServerSpec(1n, `a:1:2${clients}`, { agreed: true });
 

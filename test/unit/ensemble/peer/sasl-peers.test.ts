@@ -1,14 +1,14 @@
 /** How members prove to each other who they are: both sides of an exchange, byte by byte. */
 
 import { describe, expect, test } from 'vitest';
-import { concatBytes } from '../../../../src/base/bytes.ts';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { encodeUtf8 } from '../../../../src/base/text.ts';
-import type { QuorumSaslSettings } from '../../../../src/ensemble/config/quorum-sasl-settings.ts';
-import { saslPeers } from '../../../../src/ensemble/peer/sasl-peers.ts';
-import type { AuthEnd, AuthExchange, PeerAuth } from '../../../../src/ensemble/replication/quorum/peer-auth.ts';
+import { concatBytes } from '../../../../src/core/base/bytes.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { encodeUtf8 } from '../../../../src/core/base/text.ts';
+import type { QuorumSaslSettings } from '../../../../src/server/config/quorum-sasl-settings.ts';
+import { saslPeers } from '../../../../src/server/peer/sasl-peers.ts';
+import type { AuthEnd, AuthExchange, PeerAuth } from '../../../../src/server/replication/quorum/peer-auth.ts';
 import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
-import { AUTH_STATUS, AuthPacketReader, encodeAuthPacket } from '../../../../src/wire/quorum/auth-packet.ts';
+import { AUTH_STATUS, AuthPacketReader, encodeAuthPacket } from '../../../../src/core/wire/quorum/auth-packet.ts';
 
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
 const SETTINGS: QuorumSaslSettings = {

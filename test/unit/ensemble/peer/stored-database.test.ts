@@ -1,18 +1,18 @@
 /** What a member keeps, and what becomes of it when a leader's history takes the place of some of it. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { makeZxid } from '../../../../src/model/zxid.ts';
-import { SYNC_DEFAULTS, type SyncSettings } from '../../../../src/ensemble/config/member-settings.ts';
-import { readSettings } from '../../../../src/ensemble/config/settings.ts';
-import { LOG_HEADER_BYTES, logEntry } from '../../../../src/ensemble/log/log-format.ts';
-import { snapshotName } from '../../../../src/ensemble/log/file-names.ts';
-import { snapshotChunks } from '../../../../src/ensemble/log/snapshot-writer.ts';
-import { StoredDatabase } from '../../../../src/ensemble/peer/stored-database.ts';
-import { ServerStats } from '../../../../src/ensemble/processors/stats.ts';
-import { encodeTransaction } from '../../../../src/ensemble/txn/transaction-codec.ts';
-import type { Transaction } from '../../../../src/ensemble/txn/transaction.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { makeZxid } from '../../../../src/core/model/zxid.ts';
+import { SYNC_DEFAULTS, type SyncSettings } from '../../../../src/server/config/member-settings.ts';
+import { readSettings } from '../../../../src/server/config/settings.ts';
+import { LOG_HEADER_BYTES, logEntry } from '../../../../src/server/log/log-format.ts';
+import { snapshotName } from '../../../../src/server/log/file-names.ts';
+import { snapshotChunks } from '../../../../src/server/log/snapshot-writer.ts';
+import { StoredDatabase } from '../../../../src/server/peer/stored-database.ts';
+import { ServerStats } from '../../../../src/server/processors/stats.ts';
+import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
+import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import { memoryDisk, type MemoryDisk } from '../log/memory-disk.ts';

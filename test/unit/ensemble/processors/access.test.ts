@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { Perms, type Acl, type Id } from '../../../../src/model/acl.ts';
-import { encodeUtf8 } from '../../../../src/base/text.ts';
-import { AccessControl } from '../../../../src/ensemble/processors/auth/access-control.ts';
-import { digestId } from '../../../../src/ensemble/processors/auth/digest-provider.ts';
-import { ipProvider } from '../../../../src/ensemble/processors/auth/ip-provider.ts';
+import { Perms, type Acl, type Id } from '../../../../src/core/model/acl.ts';
+import { encodeUtf8 } from '../../../../src/core/base/text.ts';
+import { AccessControl } from '../../../../src/server/processors/auth/access-control.ts';
+import { digestId } from '../../../../src/server/processors/auth/digest-provider.ts';
+import { ipProvider } from '../../../../src/server/processors/auth/ip-provider.ts';
 import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
 
 const options = {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Admission, type Admitted } from '../../../../src/ensemble/processors/admission.ts';
+import { Admission, type Admitted } from '../../../../src/server/processors/admission.ts';
 import { connectRequestPayload, jute } from '../../../support/raw-client.ts';
 
 const frame = (payload: Uint8Array): Buffer => Buffer.concat([jute.int(payload.length), payload]);

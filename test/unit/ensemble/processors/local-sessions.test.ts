@@ -1,13 +1,13 @@
 /** Local sessions, at a leader and at a server that has one; and what a member does with requests before it decides. */
 
 import { describe, expect, test } from 'vitest';
-import { LearnerRole } from '../../../../src/ensemble/roles/learner-role.ts';
-import { LeaderSessions } from '../../../../src/ensemble/processors/leader-sessions.ts';
-import { LearnerSessions } from '../../../../src/ensemble/processors/learner-sessions.ts';
-import { LocalSessions } from '../../../../src/ensemble/processors/local-sessions.ts';
-import type { Request } from '../../../../src/ensemble/processors/request.ts';
-import { SessionUpgrade } from '../../../../src/ensemble/processors/session-upgrade.ts';
-import { firstSessionId, SessionTracker } from '../../../../src/ensemble/processors/session-tracker.ts';
+import { LearnerRole } from '../../../../src/server/roles/learner-role.ts';
+import { LeaderSessions } from '../../../../src/server/processors/leader-sessions.ts';
+import { LearnerSessions } from '../../../../src/server/processors/learner-sessions.ts';
+import { LocalSessions } from '../../../../src/server/processors/local-sessions.ts';
+import type { Request } from '../../../../src/server/processors/request.ts';
+import { SessionUpgrade } from '../../../../src/server/processors/session-upgrade.ts';
+import { firstSessionId, SessionTracker } from '../../../../src/server/processors/session-tracker.ts';
 import { jute } from '../../../support/raw-client.ts';
 import { ask } from '../../../interop/server-conversation.ts';
 

@@ -1,16 +1,16 @@
 /** A PrepRequestProcessor over a real database, with requests made in a line. */
 
-import { seededRandom } from '../../../../src/base/random.ts';
-import type { Id } from '../../../../src/model/acl.ts';
-import { AccessControl } from '../../../../src/ensemble/processors/auth/access-control.ts';
-import type { PrepareOptions, QuotaNote } from '../../../../src/ensemble/processors/prepare/prepare-context.ts';
-import { OutstandingChanges } from '../../../../src/ensemble/processors/prepare/outstanding-changes.ts';
-import { PrepRequestProcessor } from '../../../../src/ensemble/processors/prepare/prep-request-processor.ts';
-import type { Request } from '../../../../src/ensemble/processors/request.ts';
-import { SessionTracker } from '../../../../src/ensemble/processors/session-tracker.ts';
-import type { Applied } from '../../../../src/ensemble/tree/tree-reader.ts';
-import { ZkDatabase } from '../../../../src/ensemble/tree/zk-database.ts';
-import type { Transaction } from '../../../../src/ensemble/txn/transaction.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import type { Id } from '../../../../src/core/model/acl.ts';
+import { AccessControl } from '../../../../src/server/processors/auth/access-control.ts';
+import type { PrepareOptions, QuotaNote } from '../../../../src/server/processors/prepare/prepare-context.ts';
+import { OutstandingChanges } from '../../../../src/server/processors/prepare/outstanding-changes.ts';
+import { PrepRequestProcessor } from '../../../../src/server/processors/prepare/prep-request-processor.ts';
+import type { Request } from '../../../../src/server/processors/request.ts';
+import { SessionTracker } from '../../../../src/server/processors/session-tracker.ts';
+import type { Applied } from '../../../../src/server/tree/tree-reader.ts';
+import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
+import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { jute } from '../../../support/raw-client.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { below } from '../../../../src/base/random.ts';
-import { decodeTransaction, encodeTransaction } from '../../../../src/ensemble/txn/transaction-codec.ts';
-import type { TxnBody } from '../../../../src/ensemble/txn/transaction.ts';
-import { encode } from '../../../../src/wire/jute/encode.ts';
-import { ReconfigRequest } from '../../../../src/wire/operations/reconfig.ts';
+import { below } from '../../../../src/core/base/random.ts';
+import { decodeTransaction, encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
+import type { TxnBody } from '../../../../src/server/txn/transaction.ts';
+import { encode } from '../../../../src/core/wire/jute/encode.ts';
+import { ReconfigRequest } from '../../../../src/core/wire/operations/reconfig.ts';
 import { ask, open } from '../../../interop/server-conversation.ts';
 import { jute } from '../../../support/raw-client.ts';
 import { Bench, OTHER_SESSION, SESSION, seeded } from './prepare-kit.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Clock } from '../../../../src/base/clock.ts';
-import { quotaNotes } from '../../../../src/ensemble/processors/prepare/quota-notes.ts';
+import type { Clock } from '../../../../src/core/base/clock.ts';
+import { quotaNotes } from '../../../../src/server/processors/prepare/quota-notes.ts';
 
 test('a quota that is passed is told of once a minute', () => {
   const told: unknown[] = [];

@@ -1,10 +1,10 @@
 /** What no live server shows of SASL; logins themselves are compared with Apache's in test/interop/server-sasl.test.ts. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { encodeUtf8 } from '../../../../src/base/text.ts';
-import { DigestMd5Exchange } from '../../../../src/wire/sasl/digest-md5-server.ts';
-import { parseDirectives } from '../../../../src/wire/sasl/directives.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { encodeUtf8 } from '../../../../src/core/base/text.ts';
+import { DigestMd5Exchange } from '../../../../src/core/wire/sasl/digest-md5-server.ts';
+import { parseDirectives } from '../../../../src/core/wire/sasl/directives.ts';
 import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
 
 describe('directives', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { fromHex, toHex } from '../../../../src/base/bytes.ts';
-import { connectResponse, decideAttachment } from '../../../../src/ensemble/processors/attach.ts';
-import { isSessionPassword, sessionPassword } from '../../../../src/ensemble/processors/session-password.ts';
-import { SessionTracker, firstSessionId } from '../../../../src/ensemble/processors/session-tracker.ts';
+import { fromHex, toHex } from '../../../../src/core/base/bytes.ts';
+import { connectResponse, decideAttachment } from '../../../../src/server/processors/attach.ts';
+import { isSessionPassword, sessionPassword } from '../../../../src/server/processors/session-password.ts';
+import { SessionTracker, firstSessionId } from '../../../../src/server/processors/session-tracker.ts';
 
 describe('session passwords', () => {
   test.each([

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { CommitProcessor } from '../../../../src/ensemble/processors/commit-processor.ts';
-import { expiredNodes } from '../../../../src/ensemble/processors/containers.ts';
-import type { Request } from '../../../../src/ensemble/processors/request.ts';
+import { CommitProcessor } from '../../../../src/server/processors/commit-processor.ts';
+import { expiredNodes } from '../../../../src/server/processors/containers.ts';
+import type { Request } from '../../../../src/server/processors/request.ts';
 import { ask } from '../../../interop/server-conversation.ts';
 import { Bench } from './prepare-kit.ts';
 

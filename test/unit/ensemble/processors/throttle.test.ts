@@ -1,14 +1,14 @@
 /** What is held up or turned away: sessions by tokens, requests by number and by time, large requests by bytes. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { readThrottleSettings } from '../../../../src/ensemble/config/throttle-settings.ts';
-import { Op, type Request } from '../../../../src/ensemble/processors/request.ts';
-import { ServerStats } from '../../../../src/ensemble/processors/stats.ts';
-import { ConnectionThrottle } from '../../../../src/ensemble/processors/throttle/connection-throttle.ts';
-import { LargeRequests } from '../../../../src/ensemble/processors/throttle/large-requests.ts';
-import { outstandingLimit } from '../../../../src/ensemble/processors/throttle/outstanding-limit.ts';
-import { RequestThrottler, type Waiter } from '../../../../src/ensemble/processors/throttle/request-throttler.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { readThrottleSettings } from '../../../../src/server/config/throttle-settings.ts';
+import { Op, type Request } from '../../../../src/server/processors/request.ts';
+import { ServerStats } from '../../../../src/server/processors/stats.ts';
+import { ConnectionThrottle } from '../../../../src/server/processors/throttle/connection-throttle.ts';
+import { LargeRequests } from '../../../../src/server/processors/throttle/large-requests.ts';
+import { outstandingLimit } from '../../../../src/server/processors/throttle/outstanding-limit.ts';
+import { RequestThrottler, type Waiter } from '../../../../src/server/processors/throttle/request-throttler.ts';
 import { TestClock } from '../server/harness.ts';
 
 const settings = (keys: Record<string, string>) =>

@@ -1,9 +1,9 @@
 /** Names of certificates' owners as Java writes and reads them. What is expected here was given by Java 17. */
 
 import { describe, expect, test } from 'vitest';
-import { isDistinguishedName } from '../../../../src/ensemble/processors/auth/x509/distinguished-name.ts';
-import { certificateOwner, principalName } from '../../../../src/ensemble/processors/auth/x509/principal-name.ts';
-import { x509Provider, certificateIdentities } from '../../../../src/ensemble/processors/auth/x509/x509-provider.ts';
+import { isDistinguishedName } from '../../../../src/server/processors/auth/x509/distinguished-name.ts';
+import { certificateOwner, principalName } from '../../../../src/server/processors/auth/x509/principal-name.ts';
+import { x509Provider, certificateIdentities } from '../../../../src/server/processors/auth/x509/x509-provider.ts';
 
 const bytes = (hex: string): Uint8Array => Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 

@@ -1,19 +1,19 @@
 /** What members have agreed on is kept, also when a version to come has made it. */
 
 import { describe, expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { Configurations } from '../../../../src/ensemble/peer/configurations.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { Configurations } from '../../../../src/server/peer/configurations.ts';
 import {
   ELECTION_DEFAULTS,
   FastLeaderElection,
-} from '../../../../src/ensemble/replication/election/fast-leader-election.ts';
-import { formatForFile, readAgreed, readAgreedFile } from '../../../../src/ensemble/replication/quorum/agreed.ts';
+} from '../../../../src/server/replication/election/fast-leader-election.ts';
+import { formatForFile, readAgreed, readAgreedFile } from '../../../../src/server/replication/quorum/agreed.ts';
 import {
   formatMembership,
   parseMembershipText,
   type Membership,
-} from '../../../../src/ensemble/replication/quorum/membership.ts';
-import { STATE, decodeNotification, encodeNotification } from '../../../../src/wire/quorum/notification.ts';
+} from '../../../../src/server/replication/quorum/membership.ts';
+import { STATE, decodeNotification, encodeNotification } from '../../../../src/core/wire/quorum/notification.ts';
 
 const lines = ['server.1=a:1:2:participant;h:3;h:4', 'server.2=b:1:2:observer;;h:4', 'server.3=c:1:2:participant;h:3'];
 const VERSION = 'version=100000007';

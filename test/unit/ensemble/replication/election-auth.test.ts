@@ -4,10 +4,10 @@ import { describe, expect, test } from 'vitest';
 import {
   QuorumCnxManager,
   type QuorumCnxEffects,
-} from '../../../../src/ensemble/replication/election/quorum-cnx-manager.ts';
-import type { AuthExchange, PeerAuth } from '../../../../src/ensemble/replication/quorum/peer-auth.ts';
-import { electionFrame } from '../../../../src/wire/quorum/election-frame.ts';
-import { encodeGreeting } from '../../../../src/wire/quorum/election-greeting.ts';
+} from '../../../../src/server/replication/election/quorum-cnx-manager.ts';
+import type { AuthExchange, PeerAuth } from '../../../../src/server/replication/quorum/peer-auth.ts';
+import { electionFrame } from '../../../../src/core/wire/quorum/election-frame.ts';
+import { encodeGreeting } from '../../../../src/core/wire/quorum/election-greeting.ts';
 
 const bytes = (text: string): Uint8Array => Uint8Array.from(text, (char) => char.charCodeAt(0));
 const address = (sid: bigint): { host: string; port: number } => ({ host: `server-${sid}`, port: 9 });

@@ -1,13 +1,13 @@
 /** Who connects to the election port and does not say who it is. */
 
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
 import {
   QuorumCnxManager,
   STRANGERS_MAX,
   type QuorumCnxEffects,
-} from '../../../../src/ensemble/replication/election/quorum-cnx-manager.ts';
-import { encodeGreeting } from '../../../../src/wire/quorum/election-greeting.ts';
+} from '../../../../src/server/replication/election/quorum-cnx-manager.ts';
+import { encodeGreeting } from '../../../../src/core/wire/quorum/election-greeting.ts';
 
 const GREETING_MS = 1_000;
 const AT = [{ host: 'h', port: 1 }];

@@ -1,14 +1,14 @@
 /** How long an election takes: it waits for better votes only as long as there can be any (FastLeaderElection.finalizeWait). */
 
 import { describe, expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import type { ElectionEffects, Outcome } from '../../../../src/ensemble/replication/election/election-effects.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import type { ElectionEffects, Outcome } from '../../../../src/server/replication/election/election-effects.ts';
 import {
   ELECTION_DEFAULTS,
   FastLeaderElection,
-} from '../../../../src/ensemble/replication/election/fast-leader-election.ts';
-import { formatMembership, parseMembershipText } from '../../../../src/ensemble/replication/quorum/membership.ts';
-import { STATE, decodeNotification, encodeNotification } from '../../../../src/wire/quorum/notification.ts';
+} from '../../../../src/server/replication/election/fast-leader-election.ts';
+import { formatMembership, parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
+import { STATE, decodeNotification, encodeNotification } from '../../../../src/core/wire/quorum/notification.ts';
 
 const membership = parseMembershipText(['1', '2', '3'].map((id) => `server.${id}=n${id}:1:2:participant;3\n`).join(''));
 const EMPTY = { lastZxid: 0n, currentEpoch: 0n };

@@ -1,18 +1,18 @@
 /** Memberships: read, printed as Apache prints them, and which sets of servers decide. */
 
 import { describe, expect, test } from 'vitest';
-import { ConfigError } from '../../../../src/ensemble/config/config-error.ts';
+import { ConfigError } from '../../../../src/server/config/config-error.ts';
 import {
   formatMembership,
   parseMembership,
   parseMembershipText,
   sameMembership,
   withVersion,
-} from '../../../../src/ensemble/replication/quorum/membership.ts';
-import { hierarchical, majority } from '../../../../src/model/quorum.ts';
-import { formatServerSpec, parseServerSpec } from '../../../../src/ensemble/replication/quorum/server-spec.ts';
-import { VoteTracker } from '../../../../src/ensemble/replication/quorum/vote-tracker.ts';
-import { seededRandom, below } from '../../../../src/base/random.ts';
+} from '../../../../src/server/replication/quorum/membership.ts';
+import { hierarchical, majority } from '../../../../src/core/model/quorum.ts';
+import { formatServerSpec, parseServerSpec } from '../../../../src/server/replication/quorum/server-spec.ts';
+import { VoteTracker } from '../../../../src/server/replication/quorum/vote-tracker.ts';
+import { seededRandom, below } from '../../../../src/core/base/random.ts';
 
 const three = [
   'server.1=a:1:2:participant;0.0.0.0:10',

@@ -1,16 +1,16 @@
 /** What a follower says to observers in the leader's place, as conversations. Zxids are epoch:counter. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { ObserverMasters } from '../../../../src/ensemble/peer/observer-masters.ts';
-import { CommittedLog } from '../../../../src/ensemble/replication/leader/committed-log.ts';
-import type { LearnerMessage } from '../../../../src/ensemble/replication/messages.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { ObserverMasters } from '../../../../src/server/peer/observer-masters.ts';
+import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
+import type { LearnerMessage } from '../../../../src/server/replication/messages.ts';
 import {
   ObserverMaster,
   type ObserverMasterInput,
-} from '../../../../src/ensemble/replication/observer-master/observer-master.ts';
-import { parseMembership } from '../../../../src/ensemble/replication/quorum/membership.ts';
-import type { Transaction } from '../../../../src/ensemble/txn/transaction.ts';
+} from '../../../../src/server/replication/observer-master/observer-master.ts';
+import { parseMembership } from '../../../../src/server/replication/quorum/membership.ts';
+import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { txn, txns } from './talk.ts';
 import { formatEvent, formatLeaderMessage, formatTask, zxidOf } from './talk-words.ts';
 

@@ -1,9 +1,9 @@
 /** The membership that a reconfig request asks for. */
 
 import { describe, expect, test } from 'vitest';
-import { ConfigError } from '../../../../src/ensemble/config/config-error.ts';
-import { formatMembership, parseMembershipText } from '../../../../src/ensemble/replication/quorum/membership.ts';
-import { nextMembership } from '../../../../src/ensemble/replication/quorum/reconfigure.ts';
+import { ConfigError } from '../../../../src/server/config/config-error.ts';
+import { formatMembership, parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
+import { nextMembership } from '../../../../src/server/replication/quorum/reconfigure.ts';
 
 /** The lines of what comes of servers when one joins. */
 function joined(before: readonly string[], joiningServers: string): string[] {

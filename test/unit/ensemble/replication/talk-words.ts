@@ -1,8 +1,8 @@
 /** The words of the transcripts, by Apache's names. */
 
-import type { LeaderEvent, LearnerEvent, Task } from '../../../../src/ensemble/replication/effects.ts';
-import type { LeaderMessage, LearnerMessage } from '../../../../src/ensemble/replication/messages.ts';
-import { counterOf, epochOf, makeZxid } from '../../../../src/model/zxid.ts';
+import type { LeaderEvent, LearnerEvent, Task } from '../../../../src/server/replication/effects.ts';
+import type { LeaderMessage, LearnerMessage } from '../../../../src/server/replication/messages.ts';
+import { counterOf, epochOf, makeZxid } from '../../../../src/core/model/zxid.ts';
 
 /** @param place such as `1:3` */
 export function zxidOf(place: string): bigint {

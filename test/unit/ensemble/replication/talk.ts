@@ -3,19 +3,19 @@
  * disk do, what it says, what it applies. Zxids are epoch:counter. `<` is heard, `>` is said.
  */
 
-import { CommittedLog } from '../../../../src/ensemble/replication/leader/committed-log.ts';
-import type { LeaderEffects, LearnerEffects, Task } from '../../../../src/ensemble/replication/effects.ts';
-import { Leader } from '../../../../src/ensemble/replication/leader/leader.ts';
-import type { LeaderInput, LeaderOptions } from '../../../../src/ensemble/replication/leader/leader-input.ts';
+import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
+import type { LeaderEffects, LearnerEffects, Task } from '../../../../src/server/replication/effects.ts';
+import { Leader } from '../../../../src/server/replication/leader/leader.ts';
+import type { LeaderInput, LeaderOptions } from '../../../../src/server/replication/leader/leader-input.ts';
 import {
   Learner,
   type LearnerInput,
   type LearnerOptions,
-} from '../../../../src/ensemble/replication/learner/learner.ts';
-import type { LeaderMessage, LearnerMessage } from '../../../../src/ensemble/replication/messages.ts';
-import { majority } from '../../../../src/model/quorum.ts';
-import type { Transaction } from '../../../../src/ensemble/txn/transaction.ts';
-import { makeZxid } from '../../../../src/model/zxid.ts';
+} from '../../../../src/server/replication/learner/learner.ts';
+import type { LeaderMessage, LearnerMessage } from '../../../../src/server/replication/messages.ts';
+import { majority } from '../../../../src/core/model/quorum.ts';
+import type { Transaction } from '../../../../src/server/txn/transaction.ts';
+import { makeZxid } from '../../../../src/core/model/zxid.ts';
 import {
   formatEvent,
   formatLeaderMessage,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Logger } from '../../../../src/base/logger.ts';
-import { UnreachedMembers } from '../../../../src/ensemble/replication/election/unreached-members.ts';
+import type { Logger } from '../../../../src/core/base/logger.ts';
+import { UnreachedMembers } from '../../../../src/server/replication/election/unreached-members.ts';
 
 function world(): { readonly lines: string[]; readonly unreached: UnreachedMembers } {
   const lines: string[] = [];

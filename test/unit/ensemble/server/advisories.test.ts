@@ -1,19 +1,19 @@
 /** The embedded server against Apache's advisories of 2026. server.test.ts covers deleteContainer (CVE-2026-79993). */
 
 import { describe, expect, test, vi } from 'vitest';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { encodeUtf8 } from '../../../../src/base/text.ts';
-import { SaslServer, type SaslConnection } from '../../../../src/ensemble/processors/auth/sasl/sasl-server.ts';
-import { DataTree } from '../../../../src/ensemble/tree/data-tree.ts';
-import { TreeScan } from '../../../../src/ensemble/tree/tree-scan.ts';
-import { streamLogger } from '../../../../src/hosts/stream-logger.ts';
-import { OPEN_ACL } from '../../../../src/model/acl.ts';
-import { ErrorCode } from '../../../../src/model/error-code.ts';
-import { EventType } from '../../../../src/model/watch.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { encodeUtf8 } from '../../../../src/core/base/text.ts';
+import { SaslServer, type SaslConnection } from '../../../../src/server/processors/auth/sasl/sasl-server.ts';
+import { DataTree } from '../../../../src/server/tree/data-tree.ts';
+import { TreeScan } from '../../../../src/server/tree/tree-scan.ts';
+import { streamLogger } from '../../../../src/app/node/stream-logger.ts';
+import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
+import { ErrorCode } from '../../../../src/core/model/error-code.ts';
+import { EventType } from '../../../../src/core/model/watch.ts';
 import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
-import { Op } from '../../../../src/wire/operations.ts';
-import { CLIENT_SERVICE, digestProof, digestSecret, latin1Text } from '../../../../src/wire/sasl/digest-proof.ts';
-import { parseDirectives } from '../../../../src/wire/sasl/directives.ts';
+import { Op } from '../../../../src/core/wire/operations.ts';
+import { CLIENT_SERVICE, digestProof, digestSecret, latin1Text } from '../../../../src/core/wire/sasl/digest-proof.ts';
+import { parseDirectives } from '../../../../src/core/wire/sasl/directives.ts';
 import { MALFORMED_QUOTAS, VALID_QUOTAS } from '../../../interop/server-advisory-conversations.ts';
 import { ask } from '../../../interop/server-conversation.ts';
 import { jute } from '../../../support/raw-client.ts';

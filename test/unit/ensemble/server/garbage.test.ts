@@ -1,7 +1,7 @@
 /** Whatever bytes come, the server lives, answers the others, and its log can be read again. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../../src/base/random.ts';
+import { below, seededRandom } from '../../../../src/core/base/random.ts';
 import { ask, open } from '../../../interop/server-conversation.ts';
 import { jute } from '../../../support/raw-client.ts';
 import { memoryDisk } from '../log/memory-disk.ts';

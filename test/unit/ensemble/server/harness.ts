@@ -1,12 +1,12 @@
 /** A whole server without a network, a disk or a clock of its own: sockets, files and time are the test's. */
 
-import type { Clock } from '../../../../src/base/clock.ts';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { silentLogger, type Logger } from '../../../../src/base/logger.ts';
-import { parseZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
-import type { HttpHandler } from '../../../../src/ensemble/admin/http/http-exchange.ts';
-import type { ClientSocket, SocketHandler } from '../../../../src/ensemble/clients/listener.ts';
-import { StandaloneServer } from '../../../../src/ensemble/server.ts';
+import type { Clock } from '../../../../src/core/base/clock.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { silentLogger, type Logger } from '../../../../src/core/base/logger.ts';
+import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
+import type { HttpHandler } from '../../../../src/server/admin/http/http-exchange.ts';
+import type { ClientSocket, SocketHandler } from '../../../../src/server/clients/listener.ts';
+import { StandaloneServer } from '../../../../src/server/server.ts';
 import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import {

@@ -4,7 +4,7 @@
  */
 
 import { expect, test } from 'vitest';
-import { below, seededRandom } from '../../../../src/base/random.ts';
+import { below, seededRandom } from '../../../../src/core/base/random.ts';
 import { ask } from '../../../interop/server-conversation.ts';
 import { framed, mutate } from '../../../support/mutate.ts';
 import { connectRequestPayload } from '../../../support/raw-client.ts';

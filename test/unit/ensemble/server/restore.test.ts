@@ -1,8 +1,8 @@
 /** `restore` of the AdminServer, and a disk that fails or loses power in the middle of it. */
 
 import { describe, expect, test } from 'vitest';
-import { decodeUtf8 } from '../../../../src/base/text.ts';
-import type { HttpResponse } from '../../../../src/ensemble/admin/http/http-exchange.ts';
+import { decodeUtf8 } from '../../../../src/core/base/text.ts';
+import type { HttpResponse } from '../../../../src/server/admin/http/http-exchange.ts';
 import { ask } from '../../../interop/server-conversation.ts';
 import { memoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
 import { Harness, settle } from './harness.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { JuteReader } from '../../../../src/wire/jute/jute-reader.ts';
-import { MultiResponse } from '../../../../src/wire/operations/multi.ts';
+import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
+import { MultiResponse } from '../../../../src/core/wire/operations/multi.ts';
 import { ask } from '../../../interop/server-conversation.ts';
 import { jute } from '../../../support/raw-client.ts';
 import { memoryDisk } from '../log/memory-disk.ts';

@@ -1,8 +1,8 @@
 /** What the servers of a transcript keep, and what their clients ask. */
 
-import type { ForwardedRequest } from '../../../../src/ensemble/replication/messages.ts';
-import type { Transaction } from '../../../../src/ensemble/txn/transaction.ts';
-import { counterOf } from '../../../../src/model/zxid.ts';
+import type { ForwardedRequest } from '../../../../src/server/replication/messages.ts';
+import type { Transaction } from '../../../../src/server/txn/transaction.ts';
+import { counterOf } from '../../../../src/core/model/zxid.ts';
 
 /** ZooDefs.OpCode.reconfig, as a transaction */
 const RECONFIG = 16;

@@ -4,21 +4,21 @@
  * disk that is done, a client, time), and below it, indented, what the server does about it.
  */
 
-import { CommittedLog } from '../../../../src/ensemble/replication/leader/committed-log.ts';
+import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
 import type {
   LeaderEffects,
   LeaderEvent,
   LearnerEffects,
   LearnerEvent,
   Task,
-} from '../../../../src/ensemble/replication/effects.ts';
-import { Leader } from '../../../../src/ensemble/replication/leader/leader.ts';
-import type { LeaderInput, Reconfiguration } from '../../../../src/ensemble/replication/leader/leader-input.ts';
-import { Learner, type LearnerInput } from '../../../../src/ensemble/replication/learner/learner.ts';
-import type { LeaderMessage, LearnerMessage, TouchedSession } from '../../../../src/ensemble/replication/messages.ts';
-import { majority } from '../../../../src/model/quorum.ts';
-import type { Transaction } from '../../../../src/ensemble/txn/transaction.ts';
-import { epochOf, makeZxid } from '../../../../src/model/zxid.ts';
+} from '../../../../src/server/replication/effects.ts';
+import { Leader } from '../../../../src/server/replication/leader/leader.ts';
+import type { LeaderInput, Reconfiguration } from '../../../../src/server/replication/leader/leader-input.ts';
+import { Learner, type LearnerInput } from '../../../../src/server/replication/learner/learner.ts';
+import type { LeaderMessage, LearnerMessage, TouchedSession } from '../../../../src/server/replication/messages.ts';
+import { majority } from '../../../../src/core/model/quorum.ts';
+import type { Transaction } from '../../../../src/server/txn/transaction.ts';
+import { epochOf, makeZxid } from '../../../../src/core/model/zxid.ts';
 import { lastOf, readFrom, request, transaction, type Disk, type Given } from './disk.ts';
 import { Taps } from './taps.ts';
 import { eventWords, hex, leaderWords, learnerWords, taskWords } from './words.ts';

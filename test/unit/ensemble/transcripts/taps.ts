@@ -1,10 +1,10 @@
 /** The server's own taps on the machines of a scene: the events from which the lab would draw it. */
 
-import type { LeaderEffects, LearnerEffects } from '../../../../src/ensemble/replication/effects.ts';
-import { LeaderTap, tapLearner } from '../../../../src/ensemble/replication/event-taps.ts';
-import type { LeaderInput } from '../../../../src/ensemble/replication/leader/leader-input.ts';
-import type { LearnerInput } from '../../../../src/ensemble/replication/learner/learner.ts';
-import type { EventSink, LabEvent } from '../../../../src/model/server-events.ts';
+import type { LeaderEffects, LearnerEffects } from '../../../../src/server/replication/effects.ts';
+import { LeaderTap, tapLearner } from '../../../../src/server/replication/event-taps.ts';
+import type { LeaderInput } from '../../../../src/server/replication/leader/leader-input.ts';
+import type { LearnerInput } from '../../../../src/server/replication/learner/learner.ts';
+import type { EventSink, LabEvent } from '../../../../src/core/model/server-events.ts';
 
 export class Taps {
   readonly events: LabEvent[] = [];

@@ -5,8 +5,8 @@
  */
 
 import { expect, test } from 'vitest';
-import { marksOf } from '../../../../src/lab/lanes/marks.ts';
-import { makeZxid } from '../../../../src/model/zxid.ts';
+import { marksOf } from '../../../../src/features/lab/core/timeline/marks.ts';
+import { makeZxid } from '../../../../src/core/model/zxid.ts';
 import { Stage } from './stage.ts';
 
 /** Zxids of one epoch, from a counter to another. */

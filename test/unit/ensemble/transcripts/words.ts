@@ -1,8 +1,8 @@
 /** The words of the transcripts: Apache's names of packets, zxids in hex, and what a server does in plain English. */
 
-import type { LeaderEvent, LearnerEvent, Task } from '../../../../src/ensemble/replication/effects.ts';
-import type { LeaderMessage, LearnerMessage } from '../../../../src/ensemble/replication/messages.ts';
-import { makeZxid } from '../../../../src/model/zxid.ts';
+import type { LeaderEvent, LearnerEvent, Task } from '../../../../src/server/replication/effects.ts';
+import type { LeaderMessage, LearnerMessage } from '../../../../src/server/replication/messages.ts';
+import { makeZxid } from '../../../../src/core/model/zxid.ts';
 
 export const hex = (zxid: bigint): string => `0x${zxid.toString(16)}`;
 const start = (epoch: number): string => hex(makeZxid(epoch, 0));

@@ -1,12 +1,12 @@
 /** The data tree against the simple one, on thousands of seeded random transactions, and its rules one by one. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { DataTree } from '../../../../src/ensemble/tree/data-tree.ts';
-import type { Transaction, TxnBody } from '../../../../src/ensemble/txn/transaction.ts';
-import { OPEN_ACL, READ_ACL } from '../../../../src/model/acl.ts';
-import { ustring, vector } from '../../../../src/wire/jute/codec.ts';
-import { JuteReader } from '../../../../src/wire/jute/jute-reader.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { DataTree } from '../../../../src/server/tree/data-tree.ts';
+import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
+import { OPEN_ACL, READ_ACL } from '../../../../src/core/model/acl.ts';
+import { ustring, vector } from '../../../../src/core/wire/jute/codec.ts';
+import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
 import { SimpleTree } from './simple-tree.ts';
 import { TxnMaker } from './txn-maker.ts';
 import { walkTree } from './walk.ts';

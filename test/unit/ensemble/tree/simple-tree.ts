@@ -4,11 +4,11 @@
  */
 
 import { crc32 } from 'node:zlib';
-import type { ApplyResult } from '../../../../src/ensemble/tree/tree-reader.ts';
-import type { TreeChange } from '../../../../src/ensemble/tree/changes.ts';
-import type { Transaction, TxnBody, TxnHeader } from '../../../../src/ensemble/txn/transaction.ts';
-import { formatAcl, OPEN_ACL, READ_ACL, type Acl } from '../../../../src/model/acl.ts';
-import type { Stat } from '../../../../src/model/stat.ts';
+import type { ApplyResult } from '../../../../src/server/tree/tree-reader.ts';
+import type { TreeChange } from '../../../../src/server/tree/changes.ts';
+import type { Transaction, TxnBody, TxnHeader } from '../../../../src/server/txn/transaction.ts';
+import { formatAcl, OPEN_ACL, READ_ACL, type Acl } from '../../../../src/core/model/acl.ts';
+import type { Stat } from '../../../../src/core/model/stat.ts';
 import type { WalkedNode } from './walk.ts';
 
 interface SimpleNode {

@@ -3,11 +3,11 @@
  * multis that succeed and fail, errors. Looks at a tree only through TreeReader, so any implementation serves.
  */
 
-import { below, type Random } from '../../../../src/base/random.ts';
-import type { TreeReader } from '../../../../src/ensemble/tree/tree-reader.ts';
-import type { Transaction, TxnBody } from '../../../../src/ensemble/txn/transaction.ts';
-import { OPEN_ACL, Perms, type Acl } from '../../../../src/model/acl.ts';
-import { joinPath, parentPath } from '../../../../src/model/zpath.ts';
+import { below, type Random } from '../../../../src/core/base/random.ts';
+import type { TreeReader } from '../../../../src/server/tree/tree-reader.ts';
+import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
+import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
+import { joinPath, parentPath } from '../../../../src/core/model/zpath.ts';
 
 const ACLS: readonly (readonly Acl[])[] = [
   OPEN_ACL,

@@ -1,8 +1,8 @@
 /** A tree as plain data, for comparing two of them. */
 
-import type { TreeReader } from '../../../../src/ensemble/tree/tree-reader.ts';
-import { formatAcl } from '../../../../src/model/acl.ts';
-import { joinPath } from '../../../../src/model/zpath.ts';
+import type { TreeReader } from '../../../../src/server/tree/tree-reader.ts';
+import { formatAcl } from '../../../../src/core/model/acl.ts';
+import { joinPath } from '../../../../src/core/model/zpath.ts';
 
 export interface WalkedNode {
   readonly path: string;

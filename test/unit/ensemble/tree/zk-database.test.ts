@@ -1,13 +1,13 @@
 /** Snapshots written while the state changes, and what the replay makes of them. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { readSnapshot } from '../../../../src/ensemble/log/snapshot-reader.ts';
-import { snapshotChunks } from '../../../../src/ensemble/log/snapshot-writer.ts';
-import { ZkDatabase } from '../../../../src/ensemble/tree/zk-database.ts';
-import type { SnapshotNode } from '../../../../src/ensemble/txn/snapshot-content.ts';
-import type { Transaction, TxnBody } from '../../../../src/ensemble/txn/transaction.ts';
-import { OPEN_ACL } from '../../../../src/model/acl.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { readSnapshot } from '../../../../src/server/log/snapshot-reader.ts';
+import { snapshotChunks } from '../../../../src/server/log/snapshot-writer.ts';
+import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
+import type { SnapshotNode } from '../../../../src/server/txn/snapshot-content.ts';
+import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
+import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
 import { TxnMaker } from './txn-maker.ts';
 import { walkTree } from './walk.ts';
 

@@ -1,10 +1,10 @@
 /** The digest helpers agree with the tree that applies the transaction. */
 
 import { expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { DataTree } from '../../../../src/ensemble/tree/data-tree.ts';
-import { EMPTY_TREE_DIGEST, isDigested, moveDigest, nodeDigest } from '../../../../src/ensemble/txn/tree-digest.ts';
-import { joinPath } from '../../../../src/model/zpath.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { DataTree } from '../../../../src/server/tree/data-tree.ts';
+import { EMPTY_TREE_DIGEST, isDigested, moveDigest, nodeDigest } from '../../../../src/server/txn/tree-digest.ts';
+import { joinPath } from '../../../../src/core/model/zpath.ts';
 import { TxnMaker } from '../tree/txn-maker.ts';
 
 test('the sum over all nodes is the digest of the tree', () => {

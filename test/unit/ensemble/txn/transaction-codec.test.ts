@@ -1,12 +1,12 @@
 /** Transactions in the log's bytes: every type, both ways, and everything that is not one. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { DataTree } from '../../../../src/ensemble/tree/data-tree.ts';
-import { decodeTransaction, encodeTransaction, zxidOf } from '../../../../src/ensemble/txn/transaction-codec.ts';
-import type { Transaction, TxnBody } from '../../../../src/ensemble/txn/transaction.ts';
-import { OPEN_ACL, READ_ACL } from '../../../../src/model/acl.ts';
-import { WireError } from '../../../../src/model/errors.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { DataTree } from '../../../../src/server/tree/data-tree.ts';
+import { decodeTransaction, encodeTransaction, zxidOf } from '../../../../src/server/txn/transaction-codec.ts';
+import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
+import { OPEN_ACL, READ_ACL } from '../../../../src/core/model/acl.ts';
+import { WireError } from '../../../../src/core/model/errors.ts';
 import { TxnMaker } from '../tree/txn-maker.ts';
 
 const acl = [...OPEN_ACL, ...READ_ACL];

@@ -3,9 +3,9 @@
  * It gives sets where the rules leave the order between connections open.
  */
 
-import type { TreeChange } from '../../../../src/ensemble/tree/changes.ts';
-import type { WatchKind } from '../../../../src/ensemble/watches/watch-managers.ts';
-import { isWithin, parentPath } from '../../../../src/model/zpath.ts';
+import type { TreeChange } from '../../../../src/server/tree/changes.ts';
+import type { WatchKind } from '../../../../src/server/watches/watch-managers.ts';
+import { isWithin, parentPath } from '../../../../src/core/model/zpath.ts';
 
 export interface SimpleWatch {
   readonly connection: number;

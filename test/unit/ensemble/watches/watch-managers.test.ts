@@ -1,11 +1,11 @@
 /** Who hears of what, and in which order: rule by rule, and against the simple list on random watches and changes. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../../src/base/random.ts';
-import type { TreeChange } from '../../../../src/ensemble/tree/changes.ts';
-import { WatchManagers, type WatchNotice, type WatchKind } from '../../../../src/ensemble/watches/watch-managers.ts';
-import { OPEN_ACL, READ_ACL } from '../../../../src/model/acl.ts';
-import { eventName, type WatcherType } from '../../../../src/model/watch.ts';
+import { below, seededRandom } from '../../../../src/core/base/random.ts';
+import type { TreeChange } from '../../../../src/server/tree/changes.ts';
+import { WatchManagers, type WatchNotice, type WatchKind } from '../../../../src/server/watches/watch-managers.ts';
+import { OPEN_ACL, READ_ACL } from '../../../../src/core/model/acl.ts';
+import { eventName, type WatcherType } from '../../../../src/core/model/watch.ts';
 import { SimpleWatches, type SimpleEvent } from './simple-watches.ts';
 
 const change = (kind: TreeChange['kind'], path: string): TreeChange => ({

@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { downloadElectron, type DownloadLimits } from '../../../../src/hosts/cli/electron-download.ts';
-import { thisMachine } from '../../../../src/hosts/cli/machine.ts';
+import { thisMachine } from '../../../../src/app/cli/machine.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
 
 const NODE_MODULES = join(import.meta.dirname, '../../../../node_modules');

@@ -4,10 +4,10 @@ import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { AppFiles } from '../../../../src/hosts/app-files.ts';
+import type { AppFiles } from '../../../../src/app/node/app-files.ts';
 import { openBrowser } from '../../../../src/hosts/cli/browser.ts';
 import { runDesktop, type DesktopEnd } from '../../../../src/hosts/cli/desktop.ts';
-import { hasDisplay, thisMachine, type Machine, type ProgramEnd } from '../../../../src/hosts/cli/machine.ts';
+import { hasDisplay, thisMachine, type Machine, type ProgramEnd } from '../../../../src/app/cli/machine.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
 
 interface FakeMachine extends Machine {

@@ -1,9 +1,9 @@
 /** What ssh asks, at the terminal. */
 
 import { expect, test } from 'vitest';
-import type { Terminal } from '../../../../src/hosts/cli/terminal.ts';
-import { terminalAsker } from '../../../../src/hosts/cli/way-questions.ts';
-import type { AskPerson, WayQuestion } from '../../../../src/services/ports.ts';
+import type { Terminal } from '../../../../src/app/cli/terminal.ts';
+import { terminalAsker } from '../../../../src/app/cli/way-questions.ts';
+import type { AskPerson, WayQuestion } from '../../../../src/app/service/ports.ts';
 
 const question = (kind: WayQuestion['kind'], more: Partial<WayQuestion> = {}): WayQuestion => ({
   kind,

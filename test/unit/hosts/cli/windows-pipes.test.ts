@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
-import { quoteFileArgument, quoteZnodePath } from '../../../../src/hosts/cli/shell-quoting.ts';
+import { quoteFileArgument, quoteZnodePath } from '../../../../src/app/cli/shell-quoting.ts';
 import {
   checkPipedInput,
   createOutputFilter,

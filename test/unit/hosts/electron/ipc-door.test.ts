@@ -3,7 +3,7 @@
 import { EventEmitter } from 'node:events';
 import type { IpcMain } from 'electron';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { isOurPage, START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
 import { FRAME, OPEN } from '../../../../src/hosts/electron/channels.ts';
 import { openIpcDoor } from '../../../../src/hosts/electron/ipc-door.ts';

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BrowserWindow } from 'electron';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { TransferJob } from '../../../../src/contract/transfer.ts';
+import type { TransferJob } from '../../../../src/app/contract/jobs.ts';
 import { hostWindow } from '../../../../src/hosts/electron/host-window.ts';
 import { showJobSigns } from '../../../../src/hosts/electron/job-signs.ts';
 import type { Jobs } from '../../../../src/hosts/electron/jobs.ts';

@@ -4,9 +4,9 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { localServers } from '../../../../src/hosts/local-ensemble/local-servers.ts';
+import { localServers } from '../../../../src/features/local-ensemble/node/local-servers.ts';
 import { takeInstanceLock } from '../../../../src/platform/files/instance-lock.ts';
-import type { LocalServerExit, LocalServers, LocalServerStart } from '../../../../src/services/ports.ts';
+import type { LocalServerExit, LocalServers, LocalServerStart } from '../../../../src/app/service/ports.ts';
 import { freePort } from '../../../support/ports.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
 

@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { parseProperties } from '../../../../src/ensemble/config/properties.ts';
-import { parseMembershipText } from '../../../../src/ensemble/replication/quorum/membership.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { parseProperties } from '../../../../src/server/config/properties.ts';
+import { parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
 import { configFilesOf } from '../../../../src/hosts/server/config-files.ts';
 
 let directory = '';

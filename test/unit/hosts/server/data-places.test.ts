@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { parseZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
+import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
 import { withDataPlaces } from '../../../../src/hosts/server/data-places.ts';
 
 let folder = '';

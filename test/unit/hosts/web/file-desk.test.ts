@@ -4,8 +4,8 @@ import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileS
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { bearer } from '../../../../src/contract/wire-api.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { bearer } from '../../../../src/app/contract/wire-api.ts';
 import { startWebHost, type WebHost } from '../../../../src/hosts/web/web-host.ts';
 import { fakeDoors } from '../../../contract/fake-door.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';

@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join, relative } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { apacheEngine } from '../../../../src/hosts/local-ensemble/engines.ts';
-import { findJava } from '../../../../src/platform/apache/java.ts';
-import { findZooKeeper } from '../../../../src/platform/apache/zookeeper.ts';
+import { apacheEngine } from '../../../../src/features/local-ensemble/node/engines.ts';
+import { findJava } from '../../../../src/features/local-ensemble/node/apache/java.ts';
+import { findZooKeeper } from '../../../../src/features/local-ensemble/node/apache/zookeeper.ts';
 import { temporaryDirectory } from '../../../support/process-guard.ts';
 
 let home = '';

@@ -3,12 +3,12 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { readConfigFacts } from '../../../../src/hosts/local-ensemble/read-config.ts';
+import { readConfigFacts } from '../../../../src/features/local-ensemble/node/read-config.ts';
 import {
   checkIds,
   openEnsembleDirectory,
   type DirectoryRequest,
-} from '../../../../src/platform/local-ensemble/directory.ts';
+} from '../../../../src/features/local-ensemble/node/directory.ts';
 import { temporaryDirectory } from '../../../support/process-guard.ts';
 
 let directory = '';

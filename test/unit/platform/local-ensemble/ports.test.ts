@@ -3,8 +3,8 @@
 import { once } from 'node:events';
 import { createServer, Server, type AddressInfo } from 'node:net';
 import { expect, test, vi } from 'vitest';
-import { pathsOf, type ServerPlace } from '../../../../src/platform/local-ensemble/layout.ts';
-import { checkPorts, freePorts, isPortFree, portTrouble } from '../../../../src/platform/local-ensemble/ports.ts';
+import { pathsOf, type ServerPlace } from '../../../../src/features/local-ensemble/node/layout.ts';
+import { checkPorts, freePorts, isPortFree, portTrouble } from '../../../../src/features/local-ensemble/node/ports.ts';
 
 const places = (...ports: readonly (readonly [number, number, number])[]): ServerPlace[] =>
   ports.map(([clientPort, quorumPort, electionPort], index) => ({

@@ -5,13 +5,13 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { takeUpServer } from '../../../../src/platform/local-ensemble/found-server.ts';
+import { takeUpServer } from '../../../../src/features/local-ensemble/node/found-server.ts';
 import {
   findRunning,
   forgetRunning,
   writeRunning,
   type FoundServer,
-} from '../../../../src/platform/local-ensemble/running-record.ts';
+} from '../../../../src/features/local-ensemble/node/running-record.ts';
 import type { ProcessExit } from '../../../../src/platform/processes/node-processes.ts';
 import { processFacts } from '../../../../src/platform/processes/process-facts.ts';
 import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';

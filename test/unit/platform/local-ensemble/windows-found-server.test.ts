@@ -5,8 +5,8 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { takeUpServer } from '../../../../src/platform/local-ensemble/found-server.ts';
-import { findRunning, writeRunning } from '../../../../src/platform/local-ensemble/running-record.ts';
+import { takeUpServer } from '../../../../src/features/local-ensemble/node/found-server.ts';
+import { findRunning, writeRunning } from '../../../../src/features/local-ensemble/node/running-record.ts';
 import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
 
 /** Returns the output, or null for a timeout. */

@@ -3,7 +3,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { systemKeychain, type Keychain } from '../../../../src/platform/secrets/keychain.ts';
 import {
   openVault,

@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { TlsFiles } from '../../../../src/platform/way/tls/tls-files.ts';
+import { TlsFiles } from '../../../../src/platform/routes/tls/tls-files.ts';
 import { temporaryDirectory } from '../../../support/process-guard.ts';
 
 test.skipIf(process.platform === 'win32')('is refused, and nobody waits for its writer', async () => {

@@ -1,8 +1,8 @@
 /** Replays the trees that test/products/curator.test.ts recorded from Curator's own recipes. */
 
 import { expect, test } from 'vitest';
-import { findAll } from '../../../../src/services/coordination/finder.ts';
-import type { FindPlaces } from '../../../../src/services/coordination/report.ts';
+import { findAll } from '../../../../src/features/coordination/service/finder.ts';
+import type { FindPlaces } from '../../../../src/features/coordination/service/report.ts';
 import { recorded } from '../../../support/products/scene.ts';
 import { CONTEXT, listFindings, listRecipes, searchTree, toTree } from './report.ts';
 

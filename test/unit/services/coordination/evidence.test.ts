@@ -2,13 +2,13 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { lockFields, locksNotes, locksTable } from '../../../../src/hosts/cli/look/locks-text.ts';
-import { BUILT_IN } from '../../../../src/lenses/built-in.ts';
-import type { Lens } from '../../../../src/lenses/kit/lens.ts';
-import { SERVER_TRAITS } from '../../../../src/model/capabilities.ts';
-import { findAll, readOne } from '../../../../src/services/coordination/finder.ts';
-import type { FindPlaces } from '../../../../src/services/coordination/report.ts';
-import { isBreakable } from '../../../../src/view/components/locks/lock-rows.ts';
+import { lockFields, locksNotes, locksTable } from '../../../../src/features/coordination/cli/locks-text.ts';
+import { BUILT_IN } from '../../../../src/features/lenses/core/built-in.ts';
+import type { Lens } from '../../../../src/features/lenses/core/kit/lens.ts';
+import { SERVER_TRAITS } from '../../../../src/core/model/capabilities.ts';
+import { findAll, readOne } from '../../../../src/features/coordination/service/finder.ts';
+import type { FindPlaces } from '../../../../src/features/coordination/service/report.ts';
+import { isBreakable } from '../../../../src/features/coordination/view/locks/lock-rows.ts';
 import { NOW_MS, recorded, RECORDINGS_FOLDER } from '../../../support/products/scene.ts';
 import { guarded, hex } from '../../recipes/nodes.ts';
 import { CONTEXT, listFindings, listRecipes, searchTree, toTree } from './report.ts';

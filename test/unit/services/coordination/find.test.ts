@@ -1,9 +1,9 @@
 /** What is found below well-known paths, what is odd about it, and what that costs. */
 
 import { expect, test } from 'vitest';
-import type { CoordinationReport } from '../../../../src/contract/coordination.ts';
-import { FIND_REQUESTS_MAX, findKnown } from '../../../../src/services/coordination/finder.ts';
-import type { SessionPlace } from '../../../../src/services/sessions/find-sessions.ts';
+import type { CoordinationReport } from '../../../../src/features/coordination/contract.ts';
+import { FIND_REQUESTS_MAX, findKnown } from '../../../../src/features/coordination/service/finder.ts';
+import type { SessionPlace } from '../../../../src/features/sessions/service/find-sessions.ts';
 import { guarded, hex } from '../../recipes/nodes.ts';
 import { Tree, type TreeNode } from './tree.ts';
 

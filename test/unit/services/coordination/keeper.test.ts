@@ -1,11 +1,11 @@
 /** `zooscope locks` and `sessions` against the ClickHouse Keeper stand-ins. */
 
 import { afterAll, expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { readCommandLine } from '../../../../src/hosts/cli/command-line.ts';
-import { runLook } from '../../../../src/hosts/cli/look/run-look.ts';
+import { runLook } from '../../../../src/features/sessions/cli/run-look.ts';
 import { connect, takeLock } from '../../../../src/hosts/library/client.ts';
-import { formatId } from '../../../../src/model/zxid.ts';
+import { formatId } from '../../../../src/core/model/zxid.ts';
 import { startKeeper } from '../../../support/keeper.ts';
 import { DEFAULT_COMMANDS } from '../../../support/keeper/four-letter.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';

@@ -1,7 +1,7 @@
 /** Runs the search of `zooscope locks` on a tree in memory. */
 
-import type { CoordinationReport } from '../../../../src/contract/coordination.ts';
-import { findKnown, type About, type Hints } from '../../../../src/services/coordination/finder.ts';
+import type { CoordinationReport } from '../../../../src/features/coordination/contract.ts';
+import { findKnown, type About, type Hints } from '../../../../src/features/coordination/service/finder.ts';
 import { NOW_MS, type Scene } from '../../../support/products/scene.ts';
 import { Tree } from './tree.ts';
 

@@ -2,13 +2,13 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Coordination } from '../../../../src/contract/coordination.ts';
-import { lockFields, locksTable } from '../../../../src/hosts/cli/look/locks-text.ts';
-import { dubbo } from '../../../../src/lenses/dubbo/lens.ts';
-import { BOUNDS, Reader } from '../../../../src/lenses/kit/reader.ts';
-import { readProduct } from '../../../../src/lenses/read.ts';
-import { FIND_REQUESTS_MAX, findAll } from '../../../../src/services/coordination/finder.ts';
-import { shareOf, stateOf, versionOf } from '../../../../src/view/components/services/service-rows.ts';
+import type { Coordination } from '../../../../src/features/coordination/contract.ts';
+import { lockFields, locksTable } from '../../../../src/features/coordination/cli/locks-text.ts';
+import { dubbo } from '../../../../src/features/lenses/core/dubbo/lens.ts';
+import { BOUNDS, Reader } from '../../../../src/features/lenses/core/kit/reader.ts';
+import { readProduct } from '../../../../src/features/lenses/core/read.ts';
+import { FIND_REQUESTS_MAX, findAll } from '../../../../src/features/coordination/service/finder.ts';
+import { shareOf, stateOf, versionOf } from '../../../../src/features/coordination/view/services/service-rows.ts';
 import { ephemeral, node, recorded, RECORDINGS_FOLDER, sourceOf, type Scene } from '../../../support/products/scene.ts';
 import { dubboUrl } from '../../../support/products/trees.ts';
 import { CONTEXT, listFindings, searchTree, toTree } from './report.ts';

@@ -1,11 +1,11 @@
 /** A tree in memory, read as a service reads one: what was asked is counted. */
 
-import { encodeUtf8 } from '../../../../src/base/text.ts';
-import { ErrorCode } from '../../../../src/model/error-code.ts';
-import { KeeperError } from '../../../../src/model/errors.ts';
-import { nodeName, parentPath } from '../../../../src/model/zpath.ts';
-import type { Nodes } from '../../../../src/services/coordination/nodes.ts';
-import { NameList } from '../../../../src/transfer/walk/name-list.ts';
+import { encodeUtf8 } from '../../../../src/core/base/text.ts';
+import { ErrorCode } from '../../../../src/core/model/error-code.ts';
+import { KeeperError } from '../../../../src/core/model/errors.ts';
+import { nodeName, parentPath } from '../../../../src/core/model/zpath.ts';
+import type { Nodes } from '../../../../src/features/coordination/service/nodes.ts';
+import { NameList } from '../../../../src/core/transfer/walk/name-list.ts';
 import { statOf } from '../../recipes/nodes.ts';
 
 export interface TreeNode {

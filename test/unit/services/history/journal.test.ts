@@ -1,13 +1,13 @@
 /** The journal on logs in memory: what survives a crash at any write, what is forgotten first, and its undo by versions. */
 
 import { expect, test, vi } from 'vitest';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import type { HistoryOperation } from '../../../../src/contract/history.ts';
-import { UsageError } from '../../../../src/model/errors.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import type { HistoryOperation } from '../../../../src/app/contract/history.ts';
+import { UsageError } from '../../../../src/core/model/errors.ts';
 import { nodeTransferTools } from '../../../../src/platform/transfer/tools.ts';
-import { entryLine, parseEntry, type KeptImage } from '../../../../src/services/history/entry.ts';
-import { Journal } from '../../../../src/services/history/journal.ts';
+import { entryLine, parseEntry, type KeptImage } from '../../../../src/app/service/history/entry.ts';
+import { Journal } from '../../../../src/app/service/history/journal.ts';
 import { fakeClock } from '../fake-clock.ts';
 import { memoryLogs, type MemoryLogs } from '../memory-logs.ts';
 

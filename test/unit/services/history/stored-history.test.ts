@@ -3,11 +3,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { seededRandom } from '../../../../src/base/random.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
 import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
-import { HISTORY_INDEX, HISTORY_OPERATIONS_MAX, Journal } from '../../../../src/services/history/journal.ts';
-import { recordCreates } from '../../../../src/services/history/record-creates.ts';
+import { HISTORY_INDEX, HISTORY_OPERATIONS_MAX, Journal } from '../../../../src/app/service/history/journal.ts';
+import { recordCreates } from '../../../../src/app/service/history/record-creates.ts';
 import { fakeClock } from '../fake-clock.ts';
 import { memoryLogs } from '../memory-logs.ts';
 

@@ -1,13 +1,13 @@
 /** The work of an undo grows linearly with the depth and the width of the operation. */
 
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
 import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
-import { Journal } from '../../../../src/services/history/journal.ts';
-import { createUndoJob } from '../../../../src/services/history/undo-job.ts';
-import { loadImages, planUndo } from '../../../../src/services/history/undo-plan.ts';
-import type { LogFolder } from '../../../../src/services/ports.ts';
+import { Journal } from '../../../../src/app/service/history/journal.ts';
+import { createUndoJob } from '../../../../src/app/service/history/undo-job.ts';
+import { loadImages, planUndo } from '../../../../src/app/service/history/undo-plan.ts';
+import type { LogFolder } from '../../../../src/app/service/ports.ts';
 import { FakeKeeper, liveAt, runJob, seededRandom } from '../../transfer/engine-support.ts';
 import { fakeClock } from '../fake-clock.ts';
 import { memoryLogs } from '../memory-logs.ts';

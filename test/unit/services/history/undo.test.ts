@@ -1,16 +1,16 @@
 /** Undo on an ensemble in memory: what jobs overwrote and removed comes back, and nothing of others goes. */
 
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../../src/base/text.ts';
-import type { Acl } from '../../../../src/model/acl.ts';
-import { CreateMode } from '../../../../src/model/create-mode.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../../src/core/base/text.ts';
+import type { Acl } from '../../../../src/core/model/acl.ts';
+import { CreateMode } from '../../../../src/core/model/create-mode.ts';
 import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
 import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
-import { Journal } from '../../../../src/services/history/journal.ts';
-import { createUndoJob } from '../../../../src/services/history/undo-job.ts';
-import type { BeforeImage, JobItem, Work } from '../../../../src/transfer/api.ts';
-import { aclPrint, dataPrint } from '../../../../src/transfer/prints.ts';
+import { Journal } from '../../../../src/app/service/history/journal.ts';
+import { createUndoJob } from '../../../../src/app/service/history/undo-job.ts';
+import type { BeforeImage, JobItem, Work } from '../../../../src/core/transfer/api.ts';
+import { aclPrint, dataPrint } from '../../../../src/core/transfer/prints.ts';
 import { fakeClock } from '../fake-clock.ts';
 import { memoryLogs } from '../memory-logs.ts';
 import { FakeKeeper, itemsAt, liveAt, runJob, seededRandom } from '../../transfer/engine-support.ts';

@@ -1,12 +1,12 @@
 /** What is recognised in an ensemble by names and a few values, and what that costs. */
 
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../../src/base/text.ts';
-import type { NodeValue } from '../../../../src/contract/nodes.ts';
-import { ErrorCode } from '../../../../src/model/error-code.ts';
-import { KeeperError } from '../../../../src/model/errors.ts';
-import { findInhabitants } from '../../../../src/services/overview/inhabitants.ts';
-import type { Source } from '../../../../src/services/sources/source.ts';
+import { encodeUtf8 } from '../../../../src/core/base/text.ts';
+import type { NodeValue } from '../../../../src/app/contract/nodes.ts';
+import { ErrorCode } from '../../../../src/core/model/error-code.ts';
+import { KeeperError } from '../../../../src/core/model/errors.ts';
+import { findInhabitants } from '../../../../src/features/overview/service/inhabitants.ts';
+import type { Source } from '../../../../src/app/service/sources/source.ts';
 
 const signal = { aborted: false, addEventListener: () => undefined, removeEventListener: () => undefined } as never;
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { OPEN_ACL } from '../../../../src/model/acl.ts';
-import { sessionsTable, sessionText } from '../../../../src/hosts/cli/look/text.ts';
-import { sayingOf, whoOf } from '../../../../src/services/sessions/who-of.ts';
-import { parseCons } from '../../../../src/services/sessions/parse-cons.ts';
+import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
+import { sessionsTable, sessionText } from '../../../../src/features/sessions/cli/text.ts';
+import { sayingOf, whoOf } from '../../../../src/features/sessions/service/who-of.ts';
+import { parseCons } from '../../../../src/features/sessions/service/parse-cons.ts';
 import { createHarness, text, type Harness } from '../harness.ts';
 import { answerOf } from './answers.ts';
 

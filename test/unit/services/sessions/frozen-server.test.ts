@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { ConnectionLostError } from '../../../../src/model/errors.ts';
-import type { AskServer } from '../../../../src/services/ports.ts';
-import { askClients } from '../../../../src/services/sessions/ask-clients.ts';
+import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
+import type { AskServer } from '../../../../src/app/service/ports.ts';
+import { askClients } from '../../../../src/features/sessions/service/ask-clients.ts';
 
 test('a frozen server is waited for once in a round, and its clients count as not known', async () => {
   let nowMs = 0;

@@ -1,17 +1,17 @@
 /** A session is reported as disconnected only if every connection of the ensemble was listed. */
 
 import { describe, expect, test } from 'vitest';
-import { noCounts } from '../../../../src/contract/search.ts';
-import { parseFilter } from '../../../../src/filter/parse-filter.ts';
-import { ConnectionLostError } from '../../../../src/model/errors.ts';
-import type { AskServer } from '../../../../src/services/ports.ts';
-import { findNodes } from '../../../../src/services/search/find-nodes.ts';
-import type { Walking } from '../../../../src/services/search/ground.ts';
-import { sessionsOfMachines } from '../../../../src/services/search/machines.ts';
-import { askClients } from '../../../../src/services/sessions/ask-clients.ts';
-import type { Asking } from '../../../../src/services/sessions/asking.ts';
-import { findSessions } from '../../../../src/services/sessions/find-sessions.ts';
-import { parseDump } from '../../../../src/services/sessions/parse-dump.ts';
+import { noCounts } from '../../../../src/features/search/contract.ts';
+import { parseFilter } from '../../../../src/core/filter/parse-filter.ts';
+import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
+import type { AskServer } from '../../../../src/app/service/ports.ts';
+import { findNodes } from '../../../../src/features/search/service/find-nodes.ts';
+import type { Walking } from '../../../../src/features/search/service/ground.ts';
+import { sessionsOfMachines } from '../../../../src/features/search/service/machines.ts';
+import { askClients } from '../../../../src/features/sessions/service/ask-clients.ts';
+import type { Asking } from '../../../../src/features/sessions/service/asking.ts';
+import { findSessions } from '../../../../src/features/sessions/service/find-sessions.ts';
+import { parseDump } from '../../../../src/features/sessions/service/parse-dump.ts';
 import { createHarness } from '../harness.ts';
 import { fakeClock } from '../fake-clock.ts';
 

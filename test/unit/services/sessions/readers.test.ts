@@ -7,14 +7,14 @@ import {
   parseAdmin,
   watchesByPathOf,
   watchesBySessionOf,
-} from '../../../../src/services/sessions/parse-admin.ts';
-import { parseCons } from '../../../../src/services/sessions/parse-cons.ts';
-import { parseDump } from '../../../../src/services/sessions/parse-dump.ts';
+} from '../../../../src/features/sessions/service/parse-admin.ts';
+import { parseCons } from '../../../../src/features/sessions/service/parse-cons.ts';
+import { parseDump } from '../../../../src/features/sessions/service/parse-dump.ts';
 import {
   parseWatchesByPath,
   parseWatchesBySession,
   parseWatchSummary,
-} from '../../../../src/services/sessions/parse-watches.ts';
+} from '../../../../src/features/sessions/service/parse-watches.ts';
 import { answerOf, ENGINES } from './answers.ts';
 
 const PATHS = [['/locks/stock/lock-0000000000', '/services/a bü:x'], ['/brokers/ids/2']];

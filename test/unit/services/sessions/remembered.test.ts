@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { REMEMBERED_DAYS, RememberedSessions } from '../../../../src/services/sessions/remembered.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { REMEMBERED_DAYS, RememberedSessions } from '../../../../src/features/sessions/service/remembered.ts';
 import { fakeClock } from '../fake-clock.ts';
 import { memoryLogs } from '../memory-logs.ts';
 

@@ -1,8 +1,8 @@
 /** An export behind the calls that the tree and the node view make: answers like an ensemble's, and nothing that changes it. */
 
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../../src/base/text.ts';
-import type { NodeRecord } from '../../../../src/transfer/record.ts';
+import { encodeUtf8 } from '../../../../src/core/base/text.ts';
+import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
 import { exportOf, record } from '../../transfer/memory-export.ts';
 import { settle } from '../fake-clock.ts';
 import { createHarness, text, type Harness } from '../harness.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { JobStore } from '../../../../src/services/transfer/job-store.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { JobStore } from '../../../../src/app/service/jobs/job-store.ts';
 import { memoryLogs } from '../memory-logs.ts';
 
 test('the log that the engine writes to is the one that is closed', async () => {

@@ -1,15 +1,15 @@
 /** The app's jobs: begun once, gone on with once, and nothing begun that nobody waits for. */
 
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/base/logger.ts';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { direct } from '../../../../src/contract/access.ts';
-import type { TransferWork } from '../../../../src/contract/transfer.ts';
-import { UsageError } from '../../../../src/model/errors.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { seededRandom } from '../../../../src/core/base/random.ts';
+import { direct } from '../../../../src/app/contract/access.ts';
+import type { TransferWork } from '../../../../src/app/contract/jobs.ts';
+import { UsageError } from '../../../../src/core/model/errors.ts';
 import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
-import { Journal } from '../../../../src/services/history/journal.ts';
-import type { CreateJob, JobEnd } from '../../../../src/transfer/api.ts';
-import { TransferService, type TransferParts } from '../../../../src/services/transfer/transfer-service.ts';
+import { Journal } from '../../../../src/app/service/history/journal.ts';
+import type { CreateJob, JobEnd } from '../../../../src/core/transfer/api.ts';
+import { TransferService, type TransferParts } from '../../../../src/app/service/jobs/transfer-service.ts';
 import { memoryLogs, memoryTransfer } from '../memory-logs.ts';
 
 const work: TransferWork = { kind: 'delete', connectionId: 'c', path: '/a', ephemerals: false, acl: true };

@@ -3,8 +3,8 @@
 import type { BaseIssue } from 'valibot';
 import { getDotPath } from 'valibot';
 import type { ProfileDraft } from '../../../contract/connections.ts';
-import { takesNoCredentials } from '../../../model/acl.ts';
-import { UsageError } from '../../../model/errors.ts';
+import { takesNoCredentials } from '../../../../core/model/acl.ts';
+import { UsageError } from '../../../../core/model/errors.ts';
 
 /** A connection as a file has it: not checked yet. */
 export interface Found {

@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { decodeTextFile, isPlausibleLatin1 } from '../../../base/text-file.ts';
+import { decodeTextFile, isPlausibleLatin1 } from '../../../../core/base/text-file.ts';
 import { accessSummary } from '../../../contract/access-summary.ts';
 import { isTunnelled } from '../../../contract/access.ts';
 import {
@@ -15,9 +15,9 @@ import {
   type Tool,
 } from '../../../contract/connection-files.ts';
 import { PROFILE_DEFAULTS, ProfileDraft, type Profile } from '../../../contract/connections.ts';
-import { connectProblem, maskLogins, readConnectString } from '../../../model/connect-string.ts';
-import { isLoopback } from '../../../model/server-names.ts';
-import { openEditableText } from '../../../values/editable-text.ts';
+import { connectProblem, maskLogins, readConnectString } from '../../../../core/model/connect-string.ts';
+import { isLoopback } from '../../../../core/model/server-names.ts';
+import { openEditableText } from '../../../../core/values/editable-text.ts';
 import type { HomeFolder } from '../../access-ports.ts';
 import { badFile, issueNote, type Found } from './found.ts';
 import { readPrettyZoo } from './prettyzoo.ts';

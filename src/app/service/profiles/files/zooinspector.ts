@@ -1,6 +1,6 @@
 /** ZooInspector's defaultConnectionSettings.cfg: Java properties (ZooInspectorManagerImpl, Apache's and that of zzhang5's fork). */
 
-import { parseProperties } from '../../../ensemble/config/properties.ts';
+import { parseProperties } from '../../../../server/config/properties.ts';
 import { authOf, badFile, timeoutsOf, type Found } from './found.ts';
 
 /** @returns null for another kind of file @throws UsageError BadConnectionFile */

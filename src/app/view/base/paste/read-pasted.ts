@@ -4,7 +4,7 @@
  * it took. Pure. Must hold: nothing is guessed; a text without servers, TLS or JAAS sections gives null.
  */
 
-import { readConnectString } from '../../../model/connect-string.ts';
+import { readConnectString } from '../../../../core/model/connect-string.ts';
 import { extractJaasSections } from './jaas-sections.ts';
 import { readJaasLogin, type PastedKerberos } from './jaas.ts';
 import { serversOfZooCfg } from './zoo-cfg.ts';

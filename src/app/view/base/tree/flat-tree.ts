@@ -4,7 +4,7 @@
  * names; without a filter, a change costs the rows it adds or removes and a move of memory, nothing for each other row.
  */
 
-import { isWithin, joinPath } from '../../../model/zpath.ts';
+import { isWithin, joinPath } from '../../../../core/model/zpath.ts';
 import { atOnce, type Steps } from '../steps.ts';
 import { carryOver, Mark, newListing, renameAll, UNKNOWN_COUNT, type Listing, type Note } from './listing.ts';
 import { Matches } from './name-filter.ts';

@@ -1,6 +1,6 @@
 /** Which names a filter leaves. Names that were URL-encoded, to hold a slash or a colon, are found by what they say, too. */
 
-import { decodedName } from '../../../model/zpath.ts';
+import { decodedName } from '../../../../core/model/zpath.ts';
 import { inParts, type Steps } from '../steps.ts';
 import type { Names } from './names.ts';
 

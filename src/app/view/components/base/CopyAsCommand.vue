@@ -2,8 +2,8 @@
 /** Copies the console's line for what was done by mouse. */
 import { SquareTerminal } from '@lucide/vue';
 import { useText } from '../../i18n/use-text.ts';
-import Button from '../base/Button.vue';
-import { useCopy } from '../base/use-copy.ts';
+import Button from './Button.vue';
+import { useCopy } from './use-copy.ts';
 
 const { command } = defineProps<{ command: string }>();
 const { t } = useText();

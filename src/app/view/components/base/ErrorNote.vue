@@ -2,7 +2,7 @@
 /** A failure, whole: what happened, which layer failed, its code, what to try; copyable. The slot offers actions. */
 import { Check, CircleX, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { harmless, visible } from '../../../model/visible-text.ts';
+import { harmless, visible } from '../../../../core/model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { failureText } from './failure-text.ts';
 import { useText } from '../../i18n/use-text.ts';

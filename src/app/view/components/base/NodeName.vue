@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The name of a node, or a path that ends with it. Where there is no room for all of it, a sequence number stays in sight. */
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { nodeName, splitSequence } from '../../../model/zpath.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { nodeName, splitSequence } from '../../../../core/model/zpath.ts';
 
 const SEQUENCE_DIGITS = 10;
 

@@ -1,7 +1,7 @@
 /** A job as a line of the console. */
 
-import type { AnyTransferWork, TransferPolicy, TransferSide } from '../../../contract/transfer.ts';
-import { asCommand } from '../../../model/as-command.ts';
+import type { AnyTransferWork, TransferPolicy, TransferSide } from '../../../contract/jobs.ts';
+import { asCommand } from '../../../../core/model/as-command.ts';
 
 /** @returns null where no command does exactly the same: chosen nodes, other rules, another ensemble */
 export function commandOfJob(work: AnyTransferWork): string | null {

@@ -7,7 +7,7 @@ import Button from '../base/Button.vue';
 import IconButton from '../base/IconButton.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
-import SecretPlace from '../keeping/SecretPlace.vue';
+import SecretPlace from '../passwords/SecretPlace.vue';
 import { newAuth, type AuthForm } from './draft-form.ts';
 
 const { problem, needs = [] } = defineProps<{

@@ -2,7 +2,7 @@
 /** Connections to tick, each with where it leads and by which way. The model has the places of those that are ticked. */
 import { computed } from 'vue';
 import type { ImportEntry } from '../../../contract/connection-files.ts';
-import { oneLine } from '../../../model/visible-text.ts';
+import { oneLine } from '../../../../core/model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { summaryOf } from '../../stores/connection-files.ts';
 import Badge from '../base/Badge.vue';

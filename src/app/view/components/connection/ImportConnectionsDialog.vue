@@ -10,7 +10,7 @@ import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
-import SecretPlace from '../keeping/SecretPlace.vue';
+import SecretPlace from '../passwords/SecretPlace.vue';
 import { pickFile } from '../node/files.ts';
 import ConnectionChoices from './ConnectionChoices.vue';
 import { useLookup } from './use-lookup.ts';

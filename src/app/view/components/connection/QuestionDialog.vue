@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** One question that is asked on the way to a server. It goes away by itself when it is answered elsewhere or taken back. */
 import { computed, ref } from 'vue';
-import { harmless } from '../../../model/visible-text.ts';
+import { harmless } from '../../../../core/model/visible-text.ts';
 import type { Question } from '../../../contract/questions.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useQuestionsStore } from '../../stores/questions.ts';

@@ -6,8 +6,8 @@
 
 import type { Access, AccessSecretName, KerberosAccess, KubernetesAccess } from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
-import { DNS_LABEL } from '../../../model/cluster-names.ts';
-import { SERVER_PRINCIPAL } from '../../../model/principal.ts';
+import { DNS_LABEL } from '../../../../core/model/cluster-names.ts';
+import { SERVER_PRINCIPAL } from '../../../../core/model/principal.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
 import type { TextParams } from '../../i18n/use-text.ts';
 

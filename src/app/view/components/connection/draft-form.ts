@@ -7,7 +7,7 @@
 import type { Access, AccessSecretName } from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
 import { accessFormOf, accessOfForm, accessProblems, passwordsOfForm, type AccessForm } from './access-form.ts';
-import { CONNECT_STRING_MAX } from '../../../model/connect-string.ts';
+import { CONNECT_STRING_MAX } from '../../../../core/model/connect-string.ts';
 import { readConnectString } from '../../base/connect-string.ts';
 import { nameOfServers } from '../../base/server-name.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';

@@ -1,6 +1,6 @@
 /** Why a scheme that somebody has typed cannot be that of credentials. */
 
-import { takesNoCredentials } from '../../../model/acl.ts';
+import { takesNoCredentials } from '../../../../core/model/acl.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
 
 /** @returns null where a server may take it */

@@ -6,7 +6,7 @@
 import { computed, onBeforeUnmount, ref, watch, type Ref } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
-import { useLocalEnsemblesStore } from '../../stores/local-ensembles.ts';
+import { useLocalEnsemblesStore } from '../../../../features/local-ensemble/view/store.ts';
 
 /** Most servers answer sooner. */
 const SHOWN_AFTER_MS = 1_000;

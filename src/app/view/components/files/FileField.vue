@@ -9,7 +9,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { failureOf, isCancelled } from '../../stores/backend.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useArrivalsStore } from '../../stores/arrivals.ts';
-import { useTransfersStore, type ExportFiles } from '../../stores/transfers.ts';
+import { useTransfersStore, type ExportFiles } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
 import TextField from '../base/TextField.vue';
 import { pickFile } from '../node/files.ts';

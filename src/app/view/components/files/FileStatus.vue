@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The status line of an opened file: which one it is, and how much is in it. */
 import { Lock } from '@lucide/vue';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import type { StillSource } from '../../../contract/sources.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';

@@ -5,12 +5,12 @@ import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf, isCancelled } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { useDataDirStore } from '../../stores/data-dir.ts';
+import { useDataDirStore } from '../../../../features/data-dir/view/store.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import FileField from '../transfer/FileField.vue';
+import FileField from './FileField.vue';
 
 /** @property file opened at once: somebody has chosen it already */
 const { file } = defineProps<{ file: string | null }>();

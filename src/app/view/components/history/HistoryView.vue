@@ -4,7 +4,7 @@ import { History as HistoryIcon, Trash2 } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
-import { readVisible } from '../../../model/visible-text.ts';
+import { readVisible } from '../../../../core/model/visible-text.ts';
 import { usePathProblem } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
@@ -17,7 +17,7 @@ import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import { useOnScreen } from '../base/use-on-screen.ts';
 import Waiting from '../base/Waiting.vue';
-import FilterField from '../view/FilterField.vue';
+import FilterField from '../patterns/FilterField.vue';
 import OperationDetail from './OperationDetail.vue';
 import OperationRow from './OperationRow.vue';
 

@@ -2,7 +2,7 @@
 /** What one operation took: the nodes, the chosen one as it was beside what stands there now, and undo. */
 import { Undo2 } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -11,13 +11,13 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useHistoryStore, type EntriesPage, type HistoryEntry, type HistoryOperation } from '../../stores/history.ts';
 import { useNodeNowStore } from '../../stores/node-now.ts';
-import type { TransferNode } from '../../stores/transfers.ts';
+import type { TransferNode } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import { useOnScreen } from '../base/use-on-screen.ts';
 import { nameOf, placeOf } from './operation-words.ts';
 
-const NodeSides = defineAsyncComponent(() => import('../transfer/NodeSides.vue'));
+const NodeSides = defineAsyncComponent(() => import('../jobs/NodeSides.vue'));
 
 const { operation } = defineProps<{ operation: HistoryOperation }>();
 const { t, count } = useText();

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Asks before something is put back: what, and what becomes of nodes that somebody has changed since. */
 import { computed, ref, shallowRef } from 'vue';
-import { isTyped, visible } from '../../../model/visible-text.ts';
+import { isTyped, visible } from '../../../../core/model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { nodeName } from '../../../model/zpath.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -14,7 +14,7 @@ import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
-import { useJobEnd } from '../transfer/use-job-end.ts';
+import { useJobEnd } from '../jobs/use-job-end.ts';
 
 const { connectionId, operation, indexes } = defineProps<{
   connectionId: string;

@@ -1,7 +1,7 @@
 /** What an operation of History did, as its row and its detail say it. */
 
-import { visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { HistoryOperation } from '../../stores/history.ts';
 

@@ -5,7 +5,7 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useHistoryStore } from '../../stores/history.ts';
 import { useToastsStore, type Toast } from '../../stores/toasts.ts';
-import { useJobEnd } from '../transfer/use-job-end.ts';
+import { useJobEnd } from '../jobs/use-job-end.ts';
 
 /** @returns the action for what was just done to a node, or none where History does not have it */
 export function useUndoAction(): (connectionId: string, path: string) => Toast['action'] {

@@ -5,14 +5,14 @@
  */
 import { ArrowLeft, ArrowRight, ChevronDown, ChevronRight, RefreshCw, X } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { hasTickAbove, isTicked } from '../../base/difference-choice.ts';
 import { differenceRows, type DifferenceRow } from '../../base/difference-tree.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useTransfersStore, type TransferItem, type TransferJob } from '../../stores/transfers.ts';
+import { useTransfersStore, type TransferItem, type TransferJob } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import EmptyState from '../base/EmptyState.vue';

@@ -8,7 +8,7 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf } from '../../stores/backend.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { useTransfersStore, type TransferAction, type TransferItem } from '../../stores/transfers.ts';
+import { useTransfersStore, type TransferAction, type TransferItem } from '../../stores/jobs.ts';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import RowList from '../base/RowList.vue';

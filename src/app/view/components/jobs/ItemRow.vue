@@ -2,10 +2,10 @@
 /** One node of a job: what is done with it, where it is, what differs or why it was left. */
 import { CircleMinus, CirclePlus, CircleX, Equal, Pencil, SkipForward } from '@lucide/vue';
 import { computed } from 'vue';
-import { harmless, visible } from '../../../model/visible-text.ts';
+import { harmless, visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { TransferItem } from '../../stores/transfers.ts';
+import type { TransferItem } from '../../stores/jobs.ts';
 import { useItemWhat } from './item-what.ts';
 
 const { item, words } = defineProps<{ item: TransferItem; words: 'actions' | 'done' | 'exported' | 'sides' }>();

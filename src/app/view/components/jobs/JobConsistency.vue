@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Of what moment the result of a job is, what was left out of it, and what to beware of. */
 import { computed } from 'vue';
-import { cautionWords } from '../../../model/caution-words.ts';
-import { formatId } from '../../../model/zxid.ts';
+import { cautionWords } from '../../../../core/model/caution-words.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { isRunning, type TransferJob } from '../../stores/transfers.ts';
+import { isRunning, type TransferJob } from '../../stores/jobs.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t, any, count } = useText();

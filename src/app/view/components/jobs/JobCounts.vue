@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { TransferAction, TransferJob } from '../../stores/transfers.ts';
+import type { TransferAction, TransferJob } from '../../stores/jobs.ts';
 
 const { job, words } = defineProps<{ job: TransferJob; words: 'actions' | 'done' | 'exported' | 'sides' }>();
 const filter = defineModel<TransferAction | null>('filter', { required: true });

@@ -15,24 +15,24 @@ import {
   type TransferAction,
   type TransferItem,
   type TransferJob,
-} from '../../stores/transfers.ts';
+} from '../../stores/jobs.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
 import { useCopy } from '../base/use-copy.ts';
 import CompareView from './CompareView.vue';
-import CopyAsCommand from '../console/CopyAsCommand.vue';
-import { commandOfJob } from '../console/job-command.ts';
+import CopyAsCommand from '../base/CopyAsCommand.vue';
+import { commandOfJob } from '../base/job-command.ts';
 import ItemList from './ItemList.vue';
 import JobConsistency from './JobConsistency.vue';
 import JobCounts from './JobCounts.vue';
 import JobProgress from './JobProgress.vue';
 import JobWarnings from './JobWarnings.vue';
-import OtherPolicy from './OtherPolicy.vue';
+import OtherPolicy from '../../../../features/transfer/view/OtherPolicy.vue';
 import { saveAsFile } from '../node/files.ts';
 import { useItemWhat } from './item-what.ts';
-import { readRate } from './transfer-form.ts';
+import { readRate } from '../../../../features/transfer/view/transfer-form.ts';
 import { useDownload } from './use-download.ts';
 import { below, endsAtOthers, isIncomplete, kindOfJob, nodeOfJob, pathsOfJob } from './job-words.ts';
 

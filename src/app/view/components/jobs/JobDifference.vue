@@ -4,7 +4,7 @@ import { defineAsyncComponent, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf } from '../../stores/backend.ts';
-import { useTransfersStore, type TransferNode } from '../../stores/transfers.ts';
+import { useTransfersStore, type TransferNode } from '../../stores/jobs.ts';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Waiting from '../base/Waiting.vue';

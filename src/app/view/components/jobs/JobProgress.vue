@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** How far a job is: a bar where the end is known, the numbers, the node that it is at. */
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { isRunning, type TransferJob } from '../../stores/transfers.ts';
+import { isRunning, type TransferJob } from '../../stores/jobs.ts';
 import { nodesOfJob } from './job-words.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();

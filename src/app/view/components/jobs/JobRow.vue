@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { isRunning, type TransferJob } from '../../stores/transfers.ts';
+import { isRunning, type TransferJob } from '../../stores/jobs.ts';
 import WorkRow from '../base/WorkRow.vue';
 import { isIncomplete, kindOfJob, nodesOfJob, pathsOfJob } from './job-words.ts';
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows where a job locks the session out, widens access, or cannot be undone. */
 import { TriangleAlert } from '@lucide/vue';
-import { formatWarningPaths, type JobWarning } from '../../../model/job-warnings.ts';
+import { formatWarningPaths, type JobWarning } from '../../../../core/model/job-warnings.ts';
 import { useText } from '../../i18n/use-text.ts';
 
 const { warnings = [] } = defineProps<{ warnings?: readonly JobWarning[] | undefined }>();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** One node on both sides: data in the diff editor, kind and ACL where they differ. */
 import { computed, defineAsyncComponent } from 'vue';
-import { formatAcl } from '../../../model/acl.ts';
+import { formatAcl } from '../../../../core/model/acl.ts';
 import { hexLines } from '../../editor/value/hex-text.ts';
 import { sidesOf } from '../../editor/value/layered-value.ts';
 import { readText } from '../../editor/value/text-form.ts';
@@ -9,7 +9,7 @@ import { detect } from '../../editor/value/value-kind.ts';
 import { languageOf, shownMode } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { TransferNode } from '../../stores/transfers.ts';
+import type { TransferNode } from '../../stores/jobs.ts';
 import SecretsNote from '../value/SecretsNote.vue';
 import { useSecrets } from '../value/use-secrets.ts';
 

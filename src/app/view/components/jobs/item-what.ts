@@ -1,7 +1,7 @@
 /** What differs in a node, or why it was left, in the language in force. */
 
 import { useText } from '../../i18n/use-text.ts';
-import type { TransferItem } from '../../stores/transfers.ts';
+import type { TransferItem } from '../../stores/jobs.ts';
 
 type DescribedItem = Pick<TransferItem, 'action' | 'differences' | 'reason' | 'message' | 'warnings'>;
 

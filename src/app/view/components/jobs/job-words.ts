@@ -1,8 +1,8 @@
 /** What a job is called, and where it works. */
 
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { kindOfWork, nodesWritten, type JobKind, type TransferJob, type TransferSide } from '../../stores/transfers.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
+import { kindOfWork, nodesWritten, type JobKind, type TransferJob, type TransferSide } from '../../stores/jobs.ts';
 
 /** Whether it writes what a data directory had. */
 export const isPutBack = (work: TransferJob['work']): boolean => kindOfWork(work) === 'putBack';

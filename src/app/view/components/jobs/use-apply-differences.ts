@@ -8,7 +8,7 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { toWriteWork } from '../../stores/difference-work.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useTransfersStore, type TransferSide, type TransferWork } from '../../stores/transfers.ts';
+import { useTransfersStore, type TransferSide, type TransferWork } from '../../stores/jobs.ts';
 import { useItemWhat } from './item-what.ts';
 import type { DifferenceList } from './use-differences.ts';
 

@@ -3,7 +3,7 @@
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { failureOf } from '../../stores/backend.ts';
-import { useTransfersStore, type TransferAction, type TransferItem } from '../../stores/transfers.ts';
+import { useTransfersStore, type TransferAction, type TransferItem } from '../../stores/jobs.ts';
 
 const TREE_MAX = 20_000;
 const PAGE = 1_000;

@@ -4,7 +4,7 @@ import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useTransfersStore, type TransferJob } from '../../stores/transfers.ts';
+import { useTransfersStore, type TransferJob } from '../../stores/jobs.ts';
 
 export interface Download {
   readonly isOffered: (job: TransferJob) => boolean;

@@ -6,7 +6,7 @@
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { nodesWritten, useTransfersStore, type TransferJob } from '../../stores/transfers.ts';
+import { nodesWritten, useTransfersStore, type TransferJob } from '../../stores/jobs.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import { kindOfJob } from './job-words.ts';
 import { useDownload } from './use-download.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Confirms a subtree change. A lockout must be acknowledged, and on production the znode's name must be typed. */
 import { computed, ref } from 'vue';
-import { risksLockout } from '../../../model/acl-change.ts';
-import { isTyped, visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
+import { risksLockout } from '../../../../core/model/acl-change.ts';
+import { isTyped, visible } from '../../../../core/model/visible-text.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { countZnodes, type AssessedChange } from '../../stores/acl-preview.ts';
 import Button from '../base/Button.vue';

@@ -2,8 +2,8 @@
 /** The buttons below an ACL table that add an entry or fill the table from a template. */
 import { ChevronDown, Plus, UserPlus } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import type { Acl } from '../../../model/acl.ts';
-import { parentPath } from '../../../model/zpath.ts';
+import type { Acl } from '../../../../core/model/acl.ts';
+import { parentPath } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { aclToCopy } from '../../stores/acl.ts';
 import { useToastsStore } from '../../stores/toasts.ts';

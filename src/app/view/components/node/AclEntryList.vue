@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** One side of a changed ACL. Removed entries are struck through, new ones are bold, and widening ones are tinted. */
 import { computed } from 'vue';
-import { widensAccess } from '../../../model/acl-comparison.ts';
-import { equalIds, formatAcl, formatPerms, type Acl } from '../../../model/acl.ts';
-import { visible } from '../../../model/visible-text.ts';
+import { widensAccess } from '../../../../core/model/acl-comparison.ts';
+import { equalIds, formatAcl, formatPerms, type Acl } from '../../../../core/model/acl.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { formatIdentity } from './acl-text.ts';
 
 const { before, after, side } = defineProps<{

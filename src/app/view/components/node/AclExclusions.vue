@@ -2,8 +2,8 @@
 /** The paths that a subtree change leaves out together with their descendants, and a field for adding one. */
 import { X } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import { readVisible, visible } from '../../../model/visible-text.ts';
-import { isWithin, joinPath, pathProblem } from '../../../model/zpath.ts';
+import { readVisible, visible } from '../../../../core/model/visible-text.ts';
+import { isWithin, joinPath, pathProblem } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { AclScanState } from '../../stores/acl-scan.ts';
 import Badge from '../base/Badge.vue';

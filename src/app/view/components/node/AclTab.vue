@@ -2,9 +2,9 @@
 /** The ACL tab of a znode: one table, which is either saved to the znode or applied to its whole subtree. */
 import { RotateCcw, Save } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { assessAclChange, resolveAuthEntries, risksLockout, type AclChangeMode } from '../../../model/acl-change.ts';
-import { formatAcl, type Acl } from '../../../model/acl.ts';
-import { visible } from '../../../model/visible-text.ts';
+import { assessAclChange, resolveAuthEntries, risksLockout, type AclChangeMode } from '../../../../core/model/acl-change.ts';
+import { formatAcl, type Acl } from '../../../../core/model/acl.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { fromText } from '../../editor/value/text-form.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useSessionIdentities } from '../../stores/acl-identities.ts';

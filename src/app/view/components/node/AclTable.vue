@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The entries of an ACL as a table: scheme, id, five permissions, order. Used for a node's ACL and for a new node's. */
 import { ArrowDown, ArrowUp, KeyRound, Trash2 } from '@lucide/vue';
-import { visible } from '../../../model/visible-text.ts';
-import { Perms, type Acl } from '../../../model/acl.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { Perms, type Acl } from '../../../../core/model/acl.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { SCHEMES, entryProblem, passwordIn, useAclStore } from '../../stores/acl.ts';
 import { useToastsStore } from '../../stores/toasts.ts';

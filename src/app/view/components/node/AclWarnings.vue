@@ -2,7 +2,7 @@
 /** Warns where an ACL change widens access, and where the session loses ADMIN or READ. */
 import { CircleAlert, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import { ANYONE, equalIds } from '../../../model/acl.ts';
+import { ANYONE, equalIds } from '../../../../core/model/acl.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { countZnodes, type AssessedChange } from '../../stores/acl-preview.ts';

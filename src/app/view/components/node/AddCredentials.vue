@@ -15,7 +15,7 @@ import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import { schemeProblem } from '../connection/scheme-problem.ts';
-import SecretPlace from '../keeping/SecretPlace.vue';
+import SecretPlace from '../passwords/SecretPlace.vue';
 
 const {
   connectionId,

@@ -2,8 +2,8 @@
 /** The name cell of the children table: the name, its decoded form, and icons for ephemeral and locked znodes. */
 import { Lock, Zap } from '@lucide/vue';
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { decodedName } from '../../../model/zpath.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { decodedName } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { Brief } from '../../stores/children.ts';
 import NodeName from '../base/NodeName.vue';

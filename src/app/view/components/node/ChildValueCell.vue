@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The value cell of the children table: a one-line preview with secrets masked, or a description of the value. */
 import { computed } from 'vue';
-import { visibleValue } from '../../../model/visible-text.ts';
-import { isSecret } from '../../../values/secrets.ts';
+import { visibleValue } from '../../../../core/model/visible-text.ts';
+import { isSecret } from '../../../../core/values/secrets.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import type { Brief } from '../../stores/children.ts';

@@ -4,7 +4,7 @@
  * held, or on its box, it chooses rows to do something to all of them.
  */
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { joinPath } from '../../../model/zpath.ts';
+import { joinPath } from '../../../../core/model/zpath.ts';
 import { canDo, type NodeCommandId } from '../../base/commands.ts';
 import { commandFor } from '../../base/key-bindings.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -20,12 +20,12 @@ import ErrorNote from '../base/ErrorNote.vue';
 import RowList from '../base/RowList.vue';
 import { useOnScreen } from '../base/use-on-screen.ts';
 import Waiting from '../base/Waiting.vue';
-import ChoiceBox from '../view/ChoiceBox.vue';
+import ChoiceBox from '../patterns/ChoiceBox.vue';
 import AllowWrites from '../connection/AllowWrites.vue';
-import ChosenBar from '../view/ChosenBar.vue';
-import FilterField from '../view/FilterField.vue';
-import SortButton from '../view/SortButton.vue';
-import { pressOnChosen, useChosenRows } from '../view/use-chosen-rows.ts';
+import ChosenBar from '../patterns/ChosenBar.vue';
+import FilterField from '../patterns/FilterField.vue';
+import SortButton from '../patterns/SortButton.vue';
+import { pressOnChosen, useChosenRows } from '../patterns/use-chosen-rows.ts';
 import ChildNameCell from './ChildNameCell.vue';
 import ChildValueCell from './ChildValueCell.vue';
 import { useManyCommands } from './use-many-commands.ts';

@@ -4,7 +4,7 @@
  * refused, or when asked for. Nothing is lost whatever is chosen last: closing it goes back to the edit.
  */
 import { computed, defineAsyncComponent, ref, watch } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { hexLines } from '../../editor/value/hex-text.ts';
 import { editedWithin, namesOf, sidesOf } from '../../editor/value/layered-value.ts';
 import { editableAsText, fromText, readText } from '../../editor/value/text-form.ts';
@@ -12,7 +12,7 @@ import { detect } from '../../editor/value/value-kind.ts';
 import { languageOf, shownMode } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
 import { dataOf, sameData, useNodeStore, type NodeDoc } from '../../stores/node.ts';
 import { unwritableOf } from '../../stores/node-doc.ts';
 import { useToastsStore } from '../../stores/toasts.ts';

@@ -2,10 +2,10 @@
 /** Creates a node of any kind, with data and ACL. What is typed stays when the server refuses it. */
 import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import { jsonProblem } from '../../../values/json-text.ts';
+import { jsonProblem } from '../../../../core/values/json-text.ts';
 import { fromText } from '../../editor/value/text-form.ts';
 import { createDataBytesMax } from '../../editor/value/value-size.ts';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { usePathProblem } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';

@@ -2,8 +2,8 @@
 /** The warnings, consent and failure of a create. They sit above a dialog's buttons, where they cannot scroll away. */
 import { computed } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import { formatAcl } from '../../../model/acl.ts';
-import { visible } from '../../../model/visible-text.ts';
+import { formatAcl } from '../../../../core/model/acl.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Checkbox from '../base/Checkbox.vue';
 import ErrorNote from '../base/ErrorNote.vue';

@@ -5,13 +5,13 @@ import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue'
 import { settleEdits } from '../../base/pending-edits.ts';
 import HexEditor from '../../editor/HexEditor.vue';
 import type { KeyboardState } from '../../editor/tab-leaves.ts';
-import { LAYERS } from '../../../values/layers.ts';
-import { READERS } from '../../../values/readers.ts';
+import { LAYERS } from '../../../../core/values/layers.ts';
+import { READERS } from '../../../../core/values/readers.ts';
 import { isEncoding, namesOf } from '../../editor/value/layered-value.ts';
 import { languageOf } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { dataOf, isDirty, useNodeStore, type NodeDoc } from '../../stores/node.ts';

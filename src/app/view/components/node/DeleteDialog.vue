@@ -4,10 +4,10 @@
  * Every count comes from the plan. On production the user has to type the name.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { isTyped, visible } from '../../../model/visible-text.ts';
+import { isTyped, visible } from '../../../../core/model/visible-text.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { joinPath, nodeName } from '../../../model/zpath.ts';
+import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf, isCancelled } from '../../stores/backend.ts';
@@ -22,7 +22,7 @@ import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Spinner from '../base/Spinner.vue';
 import TextField from '../base/TextField.vue';
-import NodeMeaning from '../lenses/NodeMeaning.vue';
+import NodeMeaning from '../../../../features/lenses/view/NodeMeaning.vue';
 import DeletePlan from './DeletePlan.vue';
 import DeleteReport from './DeleteReport.vue';
 import NoteBar from './NoteBar.vue';

@@ -2,7 +2,7 @@
 /** Describes a delete plan: what is deleted, what is skipped, and what cannot be undone. */
 import { computed } from 'vue';
 import type { DeletePreview } from '../../../contract/deletion.ts';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import DeleteSample from './DeleteSample.vue';

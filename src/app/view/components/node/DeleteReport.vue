@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** What a deletion did, and what it left alone and why. */
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { DeletionReport } from '../../stores/node-jobs.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The first of the nodes that a deletion would take, as an indented list. */
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
-import { nodeName, parentPath } from '../../../model/zpath.ts';
+import { nodeName, parentPath } from '../../../../core/model/zpath.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Badge from '../base/Badge.vue';

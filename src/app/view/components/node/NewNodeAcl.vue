@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Selects the ACL of a new znode, and shows what the znode and its missing parents will get. */
 import { computed } from 'vue';
-import { equalAcls, formatAcl, type Acl } from '../../../model/acl.ts';
-import { visible } from '../../../model/visible-text.ts';
+import { equalAcls, formatAcl, type Acl } from '../../../../core/model/acl.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';

@@ -8,9 +8,9 @@ import RenameDialog from './RenameDialog.vue';
 import { useEarlyEditor } from './use-early-editor.ts';
 import WatchDialog from './WatchDialog.vue';
 
-const ValuesDialog = defineAsyncComponent(() => import('../many/ValuesDialog.vue'));
-const AclsDialog = defineAsyncComponent(() => import('../many/AclsDialog.vue'));
-const QuotaDialog = defineAsyncComponent(() => import('../quotas/QuotaDialog.vue'));
+const ValuesDialog = defineAsyncComponent(() => import('../../../../features/bulk-edit/view/ValuesDialog.vue'));
+const AclsDialog = defineAsyncComponent(() => import('../../../../features/bulk-edit/view/AclsDialog.vue'));
+const QuotaDialog = defineAsyncComponent(() => import('../../../../features/quotas/view/QuotaDialog.vue'));
 
 const dialogs = useDialogsStore();
 

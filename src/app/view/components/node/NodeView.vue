@@ -12,13 +12,13 @@ import {
   useTemplateRef,
   watch,
 } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useNodeStore } from '../../stores/node.ts';
-import { useSessionsStore } from '../../stores/sessions.ts';
+import { useSessionsStore } from '../../../../features/sessions/view/store.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Badge from '../base/Badge.vue';
 import EmptyState from '../base/EmptyState.vue';
@@ -29,7 +29,7 @@ import Tabs from '../base/Tabs.vue';
 import Term from '../base/Term.vue';
 import { useCommand } from '../base/use-command.ts';
 import HistoryView from '../history/HistoryView.vue';
-import NodeMeaning from '../lenses/NodeMeaning.vue';
+import NodeMeaning from '../../../../features/lenses/view/NodeMeaning.vue';
 import AclTab from './AclTab.vue';
 import ChildrenTab from './ChildrenTab.vue';
 import ConflictDialog from './ConflictDialog.vue';
@@ -45,7 +45,7 @@ import ReadInfo from './ReadInfo.vue';
 import { useNodeAccess } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 
-const LifeTab = defineAsyncComponent(() => import('../data-dir/LifeTab.vue'));
+const LifeTab = defineAsyncComponent(() => import('../../../../features/data-dir/view/LifeTab.vue'));
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 

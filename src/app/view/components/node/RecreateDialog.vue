@@ -2,7 +2,7 @@
 /** Recreates a deleted znode. ACL changes fire no watch, so the user confirms the last known ACL first. */
 import { computed, shallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import { parentPath } from '../../../model/zpath.ts';
+import { parentPath } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useNodeStore, type NodeDoc } from '../../stores/node.ts';

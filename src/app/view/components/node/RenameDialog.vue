@@ -6,8 +6,8 @@
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
 import type { RenamePreview } from '../../../contract/nodes.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { isTyped, visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
+import { isTyped, visible } from '../../../../core/model/visible-text.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
 import { usePathProblem } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf, isCancelled } from '../../stores/backend.ts';

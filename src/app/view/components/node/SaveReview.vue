@@ -4,7 +4,7 @@
  * Nothing is sent from here, so a save carries the version that it would carry without the question.
  */
 import { computed, defineAsyncComponent, shallowRef } from 'vue';
-import type { LayerName } from '../../../values/layers.ts';
+import type { LayerName } from '../../../../core/values/layers.ts';
 import { sidesOf } from '../../editor/value/layered-value.ts';
 import { lineMeasures } from '../../editor/value/text-form.ts';
 import { valueDifference, type UnseenChange } from '../../editor/value/value-difference.ts';

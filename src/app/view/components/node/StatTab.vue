@@ -2,13 +2,13 @@
 /** Every field of a Stat, readable and explained. */
 import { Check, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import type { Stat } from '../../../model/stat.ts';
-import { nodeName, splitSequence } from '../../../model/zpath.ts';
-import { counterOf, epochOf, formatId } from '../../../model/zxid.ts';
+import type { Stat } from '../../../../core/model/stat.ts';
+import { nodeName, splitSequence } from '../../../../core/model/zpath.ts';
+import { counterOf, epochOf, formatId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { useSessionsStore } from '../../stores/sessions.ts';
+import { useSessionsStore } from '../../../../features/sessions/view/store.ts';
 import Badge from '../base/Badge.vue';
 import IconButton from '../base/IconButton.vue';
 import Term from '../base/Term.vue';

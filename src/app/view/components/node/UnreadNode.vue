@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** In the place of a node that is not read: why not, and the way on. */
-import { nodeName, parentPath } from '../../../model/zpath.ts';
+import { nodeName, parentPath } from '../../../../core/model/zpath.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';

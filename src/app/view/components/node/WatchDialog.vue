@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Turns watches on a node on and off without opening it. */
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Watches on one node: turned on and off, what they saw, and which other clients have one. */
 import { computed } from 'vue';
-import { isWithin } from '../../../model/zpath.ts';
+import { isWithin } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { isMissing, useFeedStore, type FeedEntry } from '../../stores/feed.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import EmptyState from '../base/EmptyState.vue';
-import SettingWatchers from '../configuration/SettingWatchers.vue';
+import SettingWatchers from '../../../../features/configuration/view/SettingWatchers.vue';
 import FeedLine from '../panels/FeedLine.vue';
 import NoteBar from './NoteBar.vue';
 import WatchControls from './WatchControls.vue';

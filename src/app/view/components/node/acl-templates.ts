@@ -1,6 +1,6 @@
 /** ACLs that are used again and again. */
 
-import { AUTH_ID, ANYONE, CREATOR_ALL_ACL, OPEN_ACL, Perms, READ_ACL, type Acl } from '../../../model/acl.ts';
+import { AUTH_ID, ANYONE, CREATOR_ALL_ACL, OPEN_ACL, Perms, READ_ACL, type Acl } from '../../../../core/model/acl.ts';
 
 export const ACL_TEMPLATES = {
   open: OPEN_ACL,

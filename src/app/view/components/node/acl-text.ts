@@ -1,8 +1,8 @@
 /** Describes ACL entries and the effect of a change in words. */
 
-import type { AclComparison } from '../../../model/acl-comparison.ts';
-import { ANYONE, equalIds, Perms, type Acl, type Id } from '../../../model/acl.ts';
-import { visible } from '../../../model/visible-text.ts';
+import type { AclComparison } from '../../../../core/model/acl-comparison.ts';
+import { ANYONE, equalIds, Perms, type Acl, type Id } from '../../../../core/model/acl.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 
 const PERMISSION_NAMES = ['CREATE', 'DELETE', 'READ', 'WRITE', 'ADMIN'] as const;

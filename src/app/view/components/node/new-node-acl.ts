@@ -1,9 +1,9 @@
 /** Previews the ACLs of a new znode and of its missing parents, with the warnings that go with them. Pure. */
 
 import type { CreatePlan } from '../../../contract/nodes.ts';
-import { compareAcls } from '../../../model/acl-comparison.ts';
-import { listCertainIdentities, rightsOf } from '../../../model/acl-rights.ts';
-import { Perms, isMasked, type Acl } from '../../../model/acl.ts';
+import { compareAcls } from '../../../../core/model/acl-comparison.ts';
+import { listCertainIdentities, rightsOf } from '../../../../core/model/acl-rights.ts';
+import { Perms, isMasked, type Acl } from '../../../../core/model/acl.ts';
 import {
   expandAuthEntries,
   findParentAclRisks,
@@ -12,8 +12,8 @@ import {
   restoreParentAcls,
   unmaskAcl,
   type ParentAcl,
-} from '../../../model/inherited-acl.ts';
-import type { Stat } from '../../../model/stat.ts';
+} from '../../../../core/model/inherited-acl.ts';
+import type { Stat } from '../../../../core/model/stat.ts';
 
 export type KnownAcl = NonNullable<CreatePlan['lastKnown']>;
 

@@ -1,8 +1,8 @@
 /** What a person fills in to create a node, and what comes of it. Pure. */
 
-import { TTL_MS_MAX } from '../../../model/create-mode.ts';
-import { readVisible } from '../../../model/visible-text.ts';
-import { createPathProblem, formatSequence, joinPath, parentPath } from '../../../model/zpath.ts';
+import { TTL_MS_MAX } from '../../../../core/model/create-mode.ts';
+import { readVisible } from '../../../../core/model/visible-text.ts';
+import { createPathProblem, formatSequence, joinPath, parentPath } from '../../../../core/model/zpath.ts';
 
 export const TTL_UNITS = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000, d: 86_400_000 } as const;
 export type TtlUnit = keyof typeof TTL_UNITS;

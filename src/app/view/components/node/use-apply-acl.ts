@@ -8,7 +8,7 @@ import { useAclStore } from '../../stores/acl.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { failureOf } from '../../stores/backend.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useTransfersStore, type TransferJob, type TransferWork } from '../../stores/transfers.ts';
+import { useTransfersStore, type TransferJob, type TransferWork } from '../../stores/jobs.ts';
 import { useUndoAction } from '../history/use-undo-action.ts';
 
 type SetAclWork = Extract<TransferWork, { kind: 'setAcl' }>;

@@ -1,8 +1,8 @@
 /** The menu of the Data tab: reformatting, replacing the whole value, line endings, and loading and saving files. */
 
 import { computed, type ComputedRef, type Ref } from 'vue';
-import { nodeName } from '../../../model/zpath.ts';
-import { minifyJson } from '../../../values/json-text.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
+import { minifyJson } from '../../../../core/values/json-text.ts';
 import { settleEdits } from '../../base/pending-edits.ts';
 import { minifyXml } from '../../editor/value/xml-layout.ts';
 import { useFormat } from '../../i18n/use-format.ts';

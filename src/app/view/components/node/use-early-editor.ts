@@ -3,7 +3,7 @@
 import { watch } from 'vue';
 import { loadMonaco } from '../../editor/load-monaco.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { useLocalEnsemblesStore } from '../../stores/local-ensembles.ts';
+import { useLocalEnsemblesStore } from '../../../../features/local-ensemble/view/store.ts';
 
 /** A page that waits for servers or for its first rows is idle, and the machine is not. */
 const CALM_MS = 1_000;

@@ -5,7 +5,7 @@
 
 import { computed, ref, shallowRef, type ComputedRef, type Ref } from 'vue';
 import { settleEdits } from '../../base/pending-edits.ts';
-import { formatJson, packingOf, packJson, type Packing } from '../../../values/json-text.ts';
+import { formatJson, packingOf, packJson, type Packing } from '../../../../core/values/json-text.ts';
 import type { ShownMode } from '../../editor/value/view-mode.ts';
 import { formatXml } from '../../editor/value/xml-layout.ts';
 

@@ -2,10 +2,10 @@
 
 import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import { isMasked, type Acl } from '../../../model/acl.ts';
-import { listCertainIdentities } from '../../../model/acl-rights.ts';
-import { inheritAcl } from '../../../model/inherited-acl.ts';
-import type { Stat } from '../../../model/stat.ts';
+import { isMasked, type Acl } from '../../../../core/model/acl.ts';
+import { listCertainIdentities } from '../../../../core/model/acl-rights.ts';
+import { inheritAcl } from '../../../../core/model/inherited-acl.ts';
+import type { Stat } from '../../../../core/model/stat.ts';
 import { isBlocked } from '../../stores/acl.ts';
 import { failureOf } from '../../stores/backend.ts';
 import { readCreatePlan, type CreatePlan, type NewNodeAcls } from '../../stores/create-plan.ts';

@@ -3,26 +3,26 @@
  * Which there are, their icons, order and conditions stand in base/commands.ts; here is what each does.
  */
 
-import { asToken } from '../../../filter/tokens.ts';
-import { quotaSubject } from '../../../model/quota-nodes.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
+import { asToken } from '../../../../core/filter/tokens.ts';
+import { quotaSubject } from '../../../../core/model/quota-nodes.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
 import { canDo, commandRow, isForStill, menuGroups, type NodeCommandId } from '../../base/commands.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
-import { useConfigurationStore } from '../../stores/configuration.ts';
+import { useConfigurationStore } from '../../../../features/configuration/view/store.ts';
 import { abilitiesOf, useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useNodeStore } from '../../stores/node.ts';
-import { useSearchStore } from '../../stores/search.ts';
+import { useSearchStore } from '../../../../features/search/view/store.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import type { MenuItem } from '../base/menu-item.ts';
 import { useCopy } from '../base/use-copy.ts';
-import type { TransferKind } from '../transfer/transfer-form.ts';
+import type { TransferKind } from '../../../../features/transfer/view/transfer-form.ts';
 
 /** In the order of menus. */
 export const NODE_COMMANDS = menuGroups('node').flat() as readonly NodeCommandId[];

@@ -1,7 +1,7 @@
 /** A node gets another name: its tab, the tree and an undo go with it. */
 
-import { visible } from '../../../model/visible-text.ts';
-import { isWithin, nodeName, parentPath } from '../../../model/zpath.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { isWithin, nodeName, parentPath } from '../../../../core/model/zpath.ts';
 import { isView } from '../../base/tab-set.ts';
 import type { ViewName } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';

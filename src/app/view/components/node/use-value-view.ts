@@ -5,7 +5,7 @@
  */
 
 import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
-import { jsonProblem, type JsonProblem } from '../../../values/json-text.ts';
+import { jsonProblem, type JsonProblem } from '../../../../core/values/json-text.ts';
 import { fromText, lineEndingOf, withLineEnding, type LineEnding } from '../../editor/value/text-form.ts';
 import { detect, type Detected } from '../../editor/value/value-kind.ts';
 import { editorGuards, shownMode, type Shown, type ShownMode, type ViewMode } from '../../editor/value/view-mode.ts';

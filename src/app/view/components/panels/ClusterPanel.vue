@@ -2,13 +2,13 @@
 /** The servers of the connect string, each asked for itself: who leads, who lags, who does not answer and why. */
 import { RefreshCw, ServerOff } from '@lucide/vue';
 import { computed } from 'vue';
-import { isLeaderless } from '../../../monitoring/ensemble-status.ts';
+import { isLeaderless } from '../../../../features/health/core/ensemble-status.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { useHealthStore } from '../../stores/health.ts';
+import { useHealthStore } from '../../../../features/health/view/status-store.ts';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import IconButton from '../base/IconButton.vue';
@@ -17,8 +17,8 @@ import Term from '../base/Term.vue';
 import Tooltip from '../base/Tooltip.vue';
 import { whileOnScreen } from '../base/use-on-screen.ts';
 import Waiting from '../base/Waiting.vue';
-import { useHealthText } from '../health/use-health-text.ts';
-import ConfidenceBadge from '../view/ConfidenceBadge.vue';
+import { useHealthText } from '../../../../features/health/view/use-health-text.ts';
+import ConfidenceBadge from '../patterns/ConfidenceBadge.vue';
 import ClusterRow from './ClusterRow.vue';
 import EnsembleNews from './EnsembleNews.vue';
 import { CLUSTER_COLUMNS, NUMERIC_COLUMNS } from './cluster-columns.ts';

@@ -2,13 +2,13 @@
 /** One entry of the feed on one line: when, what, where. */
 import { CircleDot, CirclePlus, Eraser, Link2, Link2Off, Pencil, Trash2, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { FeedEntry } from '../../stores/feed.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import CopyAsCommand from '../console/CopyAsCommand.vue';
+import CopyAsCommand from '../base/CopyAsCommand.vue';
 import { toneOf, whatOf, whoseOf, type Tone } from './feed-text.ts';
 
 const { entry, showPath = true } = defineProps<{ entry: FeedEntry; showPath?: boolean | undefined }>();

@@ -11,7 +11,7 @@ import Badge from '../base/Badge.vue';
 import EmptyState from '../base/EmptyState.vue';
 import IconButton from '../base/IconButton.vue';
 import Select from '../base/Select.vue';
-import FilterField from '../view/FilterField.vue';
+import FilterField from '../patterns/FilterField.vue';
 import { hasValues } from './feed-text.ts';
 import FeedLine from './FeedLine.vue';
 import FeedValues from './FeedValues.vue';

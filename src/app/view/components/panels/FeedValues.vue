@@ -9,7 +9,7 @@ import { useText } from '../../i18n/use-text.ts';
 import type { FeedEntry } from '../../stores/feed.ts';
 import SecretsNote from '../value/SecretsNote.vue';
 import { useSecrets } from '../value/use-secrets.ts';
-import { changedLines } from '../../../model/line-diff.ts';
+import { changedLines } from '../../../../core/model/line-diff.ts';
 
 const { entry } = defineProps<{ entry: FeedEntry }>();
 const { t } = useText();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** One request on one line, in the grid of RequestsPanel. */
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { RequestEntry } from '../../stores/requests.ts';

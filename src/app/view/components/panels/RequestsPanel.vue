@@ -11,7 +11,7 @@ import { useToastsStore } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Checkbox from '../base/Checkbox.vue';
 import EmptyState from '../base/EmptyState.vue';
-import FilterField from '../view/FilterField.vue';
+import FilterField from '../patterns/FilterField.vue';
 import MissingLine from './MissingLine.vue';
 import NewestList from './NewestList.vue';
 import RequestLine from './RequestLine.vue';

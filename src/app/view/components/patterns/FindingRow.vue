@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Something odd in one sentence, under it what follows from it, and at the right the one thing to do. */
 import { CircleAlert, Info, TriangleAlert } from '@lucide/vue';
-import type { Confidence } from '../../../model/confidence.ts';
+import type { Confidence } from '../../../../core/model/confidence.ts';
 import { useText } from '../../i18n/use-text.ts';
 import ConfidenceBadge from './ConfidenceBadge.vue';
 

@@ -1,7 +1,7 @@
 /** A piece of a value with what stands around it, as a list shows it: in one line, the piece in sight, secrets dotted out. */
 
-import { harmless } from '../../../model/visible-text.ts';
-import { HIDDEN, isSecret, withoutSecrets } from '../../../values/secrets.ts';
+import { harmless } from '../../../../core/model/visible-text.ts';
+import { HIDDEN, isSecret, withoutSecrets } from '../../../../core/values/secrets.ts';
 
 export interface Marked {
   readonly before: string;

@@ -2,7 +2,7 @@
 /** Local servers on their way, each step ticked off. */
 import { Circle, CircleCheck } from '@lucide/vue';
 import { computed } from 'vue';
-import type { Lab } from '../../../contract/local-ensemble.ts';
+import type { Lab } from '../../../../features/local-ensemble/contract.ts';
 import { useText } from '../../i18n/use-text.ts';
 import EmptyState from '../base/EmptyState.vue';
 import Spinner from '../base/Spinner.vue';

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The rows of the tree: what each shows and is called, what the pointer and the keys do, and which counts are asked for. */
 import { computed, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import type { ChosenRows } from '../../base/chosen-rows.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import type { SinceThen } from '../../stores/since-then.ts';
+import type { SinceThen } from '../../../../features/data-dir/view/since-then.ts';
 import { pathOfKey, type TreeSession } from '../../stores/tree.ts';
 import RowList from '../base/RowList.vue';
 import { rowView, type RowView } from './row-view.ts';

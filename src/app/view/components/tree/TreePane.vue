@@ -2,17 +2,17 @@
 /** The left pane: filter, options, the tree, its context menu. */
 import { ArrowDown01, ChevronsDownUp, Ellipsis, ListFilter, ListTree, PanelRightOpen, RefreshCw, X } from '@lucide/vue';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { readVisible } from '../../../model/visible-text.ts';
+import { readVisible } from '../../../../core/model/visible-text.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { NONE_CHOSEN, stillThere, type ChosenRows } from '../../base/chosen-rows.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { abilitiesOf, healthOf } from '../../stores/connections.ts';
 import { useNodeStore } from '../../stores/node.ts';
-import { useSinceThen } from '../../stores/since-then.ts';
+import { useSinceThen } from '../../../../features/data-dir/view/since-then.ts';
 import { pathOfKey, useTreeStore } from '../../stores/tree.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
-import { useLensesStore } from '../../stores/lenses.ts';
+import { useLensesStore } from '../../../../features/lenses/view/store.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ContextMenu from '../base/ContextMenu.vue';
 import EmptyState from '../base/EmptyState.vue';
@@ -22,8 +22,8 @@ import type { MenuItem } from '../base/menu-item.ts';
 import { useCommand } from '../base/use-command.ts';
 import { useManyCommands } from '../node/use-many-commands.ts';
 import { useNodeCommands } from '../node/use-node-commands.ts';
-import ChosenBar from '../view/ChosenBar.vue';
-import { worded } from '../lenses/lens-text.ts';
+import ChosenBar from '../patterns/ChosenBar.vue';
+import { worded } from '../../../../features/lenses/view/lens-text.ts';
 import TreeList from './TreeList.vue';
 import { useTreeCommands } from './use-tree-commands.ts';
 

@@ -2,8 +2,8 @@
 /** One row: indent, twisty, name, marks, child count; or a note in the place of children. */
 import { ChevronRight, CircleAlert, Eye, Lock, RefreshCw, Zap } from '@lucide/vue';
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import type { SinceThen } from '../../stores/since-then.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import type { SinceThen } from '../../../../features/data-dir/view/since-then.ts';
 import NodeName from '../base/NodeName.vue';
 import Spinner from '../base/Spinner.vue';
 import { useFormat } from '../../i18n/use-format.ts';

@@ -2,7 +2,7 @@
 
 import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
 import { Mark, UNKNOWN_COUNT, type Note } from '../../base/tree/listing.ts';
-import { decodedName } from '../../../model/zpath.ts';
+import { decodedName } from '../../../../core/model/zpath.ts';
 import type { TreeSession } from '../../stores/tree.ts';
 
 export interface RowView {

@@ -2,10 +2,10 @@
 /** The layers of a value as a line of chips, the outermost first. Reading otherwise changes nothing; storing otherwise is an edit. */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { LAYERS, LAYER_NAMES, type LayerName } from '../../../values/layers.ts';
-import { READERS, READER_NAMES, readValue, type ReaderName } from '../../../values/readers.ts';
-import { ValueError } from '../../../values/value-error.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { LAYERS, LAYER_NAMES, type LayerName } from '../../../../core/values/layers.ts';
+import { READERS, READER_NAMES, readValue, type ReaderName } from '../../../../core/values/readers.ts';
+import { ValueError } from '../../../../core/values/value-error.ts';
 import { isEncoding, namesOf } from '../../editor/value/layered-value.ts';
 import type { ValueKind } from '../../editor/value/value-kind.ts';
 import { useFormat } from '../../i18n/use-format.ts';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** What must be said about the layers of a value before it is edited, and why an edit does not fit into them. */
 import { computed } from 'vue';
-import { LAYERS } from '../../../values/layers.ts';
-import { inexactLayers } from '../../../values/open-value.ts';
-import type { ValueError } from '../../../values/value-error.ts';
+import { LAYERS } from '../../../../core/values/layers.ts';
+import { inexactLayers } from '../../../../core/values/open-value.ts';
+import type { ValueError } from '../../../../core/values/value-error.ts';
 import { isEncoding, namesOf } from '../../editor/value/layered-value.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';

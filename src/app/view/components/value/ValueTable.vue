@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** A list of alike objects in JSON as a table, to be sorted and filtered. */
 import { computed, ref } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { HIDDEN, isSecret, withoutSecrets } from '../../../values/secrets.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { HIDDEN, isSecret, withoutSecrets } from '../../../../core/values/secrets.ts';
 import { compareNames, NATURAL } from '../../base/tree/name-order.ts';
 import { jsonTables } from '../../editor/value/json-tables.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Select from '../base/Select.vue';
-import DataTable from '../view/DataTable.vue';
-import FilterField from '../view/FilterField.vue';
-import type { Column } from '../view/table-rows.ts';
+import DataTable from '../patterns/DataTable.vue';
+import FilterField from '../patterns/FilterField.vue';
+import type { Column } from '../patterns/table-rows.ts';
 
 /** The row's key, then its cells. */
 type Row = readonly string[];

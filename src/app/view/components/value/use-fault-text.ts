@@ -1,7 +1,7 @@
 /** What went wrong with a layer, in the person's language. */
 
-import { visible } from '../../../model/visible-text.ts';
-import type { ValueError } from '../../../values/value-error.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import type { ValueError } from '../../../../core/values/value-error.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 

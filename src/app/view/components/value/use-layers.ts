@@ -4,9 +4,9 @@
  */
 
 import { computed, onUnmounted, shallowRef, type ComputedRef } from 'vue';
-import type { LayerName } from '../../../values/layers.ts';
-import { encodeValue, openValue, type OpenedValue } from '../../../values/open-value.ts';
-import { ValueError, attempt } from '../../../values/value-error.ts';
+import type { LayerName } from '../../../../core/values/layers.ts';
+import { encodeValue, openValue, type OpenedValue } from '../../../../core/values/open-value.ts';
+import { ValueError, attempt } from '../../../../core/values/value-error.ts';
 import { onSettleEdits, settleEdits } from '../../base/pending-edits.ts';
 import {
   editedWithin,

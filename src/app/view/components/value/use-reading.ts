@@ -1,11 +1,11 @@
 /** What stands in the place of the editor: the reading of a binary format, a table, or a text without its secrets. */
 
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
-import { readValue, type Reading } from '../../../values/readers.ts';
-import { isSecret } from '../../../values/secrets.ts';
+import { readValue, type Reading } from '../../../../core/values/readers.ts';
+import { isSecret } from '../../../../core/values/secrets.ts';
 import { settleEdits } from '../../base/pending-edits.ts';
 import { hasJsonTable } from '../../editor/value/json-tables.ts';
-import { useLensesStore } from '../../stores/lenses.ts';
+import { useLensesStore } from '../../../../features/lenses/view/store.ts';
 import { isDirty, type NodeDoc } from '../../stores/node.ts';
 import type { Look } from '../../stores/value-views.ts';
 import { layoutOf } from '../node/use-look.ts';

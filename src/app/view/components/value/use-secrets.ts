@@ -1,7 +1,7 @@
 /** Whether what is shown of a node has secrets that nobody has asked for. */
 
 import { computed, onDeactivated, ref, watch, type ComputedRef, type Ref } from 'vue';
-import { HIDDEN, isSecret, secretSpans, withoutSecrets } from '../../../values/secrets.ts';
+import { HIDDEN, isSecret, secretSpans, withoutSecrets } from '../../../../core/values/secrets.ts';
 import { useAppStore } from '../../stores/app.ts';
 
 export interface Secrets {

@@ -2,7 +2,7 @@
 /** Says what ends with a session, by name, before it is closed or replaced. */
 import { computed, ref } from 'vue';
 import type { SessionEnding } from '../../../contract/connections.ts';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useToastsStore } from '../../stores/toasts.ts';

@@ -4,8 +4,8 @@ import { computed, defineAsyncComponent } from 'vue';
 import { useConnectionsStore } from '../../stores/connections.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
-const OverviewView = defineAsyncComponent(() => import('../overview/OverviewView.vue'));
-const DataDirView = defineAsyncComponent(() => import('../data-dir/DataDirView.vue'));
+const OverviewView = defineAsyncComponent(() => import('../../../../features/overview/view/OverviewView.vue'));
+const DataDirView = defineAsyncComponent(() => import('../../../../features/data-dir/view/DataDirView.vue'));
 const connections = useConnectionsStore();
 const connection = computed(() => connections.byId.get(connectionId));
 </script>

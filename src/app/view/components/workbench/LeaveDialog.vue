@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useLeavingStore, type Losses } from '../../stores/leaving.ts';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
-import { kindOfJob, pathsOfJob } from '../transfer/job-words.ts';
+import { kindOfJob, pathsOfJob } from '../jobs/job-words.ts';
 import LossList from './LossList.vue';
 
 const { losses } = defineProps<{ losses: Losses }>();

@@ -2,7 +2,7 @@
 /** The open nodes and views of a connection as tabs; a preview is in italics, a dot says that edits are not saved. */
 import { X } from '@lucide/vue';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { shortestEnd } from '../../base/short-names.ts';
 import { isView, type Tab } from '../../base/tab-set.ts';
 import { viewOfTab, type ViewTab } from '../../i18n/command-name.ts';

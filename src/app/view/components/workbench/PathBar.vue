@@ -2,7 +2,7 @@
 /** Back, forward, up, the path of the open node, favourite, copy. */
 import { ArrowLeft, ArrowRight, ArrowUp, Copy, Star } from '@lucide/vue';
 import { computed } from 'vue';
-import { parentPath } from '../../../model/zpath.ts';
+import { parentPath } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useTreeStore } from '../../stores/tree.ts';

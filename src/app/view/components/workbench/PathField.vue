@@ -5,15 +5,15 @@
  */
 import { Search, Star } from '@lucide/vue';
 import { computed, nextTick, ref, toRef, useId, useTemplateRef, watch } from 'vue';
-import { asToken } from '../../../filter/tokens.ts';
-import { readVisible, visible } from '../../../model/visible-text.ts';
-import { pathProblem } from '../../../model/zpath.ts';
+import { asToken } from '../../../../core/filter/tokens.ts';
+import { readVisible, visible } from '../../../../core/model/visible-text.ts';
+import { pathProblem } from '../../../../core/model/zpath.ts';
 import { fuzzyPaths } from '../../base/fuzzy-paths.ts';
 import { tidyPath } from '../../base/path-completion.ts';
 import { usePathProblem } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { usePathsStore } from '../../stores/paths.ts';
-import { useSearchStore } from '../../stores/search.ts';
+import { useSearchStore } from '../../../../features/search/view/store.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Spinner from '../base/Spinner.vue';
 import { useCompletion } from './use-completion.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Warns that a writable connection uses servers that another saved connection marks as production. */
 import { TriangleAlert } from '@lucide/vue';
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Banner from '../base/Banner.vue';
 

@@ -2,7 +2,7 @@
 /** In a status bar: jobs that run, whatever page they were begun on. A click shows them. */
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
-import { useTransfersStore } from '../../stores/transfers.ts';
+import { useTransfersStore } from '../../stores/jobs.ts';
 import Spinner from '../base/Spinner.vue';
 
 const { count } = useText();

@@ -3,21 +3,21 @@
 import { Lock, LockOpen, Microscope, PanelBottom } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { formatId } from '../../../model/zxid.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
-import { useHealthStore } from '../../stores/health.ts';
+import { useHealthStore } from '../../../../features/health/view/status-store.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Spinner from '../base/Spinner.vue';
 import Tooltip from '../base/Tooltip.vue';
 import { useCopy } from '../base/use-copy.ts';
 import AllowWrites from '../connection/AllowWrites.vue';
-import HealthLine from '../health/HealthLine.vue';
-import { labOf } from '../lab/lab-of.ts';
+import HealthLine from '../../../../features/health/view/HealthLine.vue';
+import { labOf } from '../../../../features/lab/view/lab-of.ts';
 import RunningJobs from './RunningJobs.vue';
 
 const { connection } = defineProps<{ connection: ConnectionState; panelOpen: boolean }>();

@@ -7,12 +7,12 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
-import { useCoordinationStore } from '../../stores/coordination.ts';
-import { useMonitoringStore } from '../../stores/monitoring.ts';
-import { countConnectedSessions, useOverviewStore } from '../../stores/overview.ts';
-import { useSessionsStore } from '../../stores/sessions.ts';
+import { useCoordinationStore } from '../../../../features/coordination/view/store.ts';
+import { useMonitoringStore } from '../../../../features/health/view/store.ts';
+import { countConnectedSessions, useOverviewStore } from '../../../../features/overview/view/store.ts';
+import { useSessionsStore } from '../../../../features/sessions/view/store.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import { useProductRows } from '../lenses/use-product-rows.ts';
+import { useProductRows } from '../../../../features/lenses/view/use-product-rows.ts';
 import { viewCounts } from './view-counts.ts';
 import { HOME_VIEW, VIEWS, viewsOf } from './views.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import { onBeforeUnmount, onMounted, watch } from 'vue';
-import { maskLogins } from '../../../model/connect-string.ts';
+import { maskLogins } from '../../../../core/model/connect-string.ts';
 import { connectStringIn } from '../../base/paste/read-pasted.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';

@@ -1,9 +1,9 @@
 /** The figures beside the names of views, from whatever was read last: nothing is read for their sake. Pure. */
 
-import { isWithin } from '../../../model/zpath.ts';
-import type { CoordinationReport } from '../../stores/coordination.ts';
-import type { OverviewFacts } from '../../stores/overview.ts';
-import { groupOf } from '../locks/lock-rows.ts';
+import { isWithin } from '../../../../core/model/zpath.ts';
+import type { CoordinationReport } from '../../../../features/coordination/view/store.ts';
+import type { OverviewFacts } from '../../../../features/overview/view/store.ts';
+import { groupOf } from '../../../../features/coordination/view/locks/lock-rows.ts';
 
 /** 0: none, or not known. */
 export interface ViewCounts {

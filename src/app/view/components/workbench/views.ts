@@ -25,11 +25,11 @@ import {
 } from '@lucide/vue';
 import { defineAsyncComponent, type Component } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { useConfigurationStore } from '../../stores/configuration.ts';
-import { placeOf, useLensesStore } from '../../stores/lenses.ts';
+import { useConfigurationStore } from '../../../../features/configuration/view/store.ts';
+import { placeOf, useLensesStore } from '../../../../features/lenses/view/store.ts';
 import { showing, VIEW_NAMES, type CommandId, type ViewName } from '../../i18n/command-name.ts';
-import { labOf } from '../lab/lab-of.ts';
-import { mayPractise } from '../practice/may-practise.ts';
+import { labOf } from '../../../../features/lab/view/lab-of.ts';
+import { mayPractise } from '../../../../features/playground/view/may-practise.ts';
 
 export interface ViewRow {
   readonly icon: Component;
@@ -63,55 +63,55 @@ export const VIEWS: Readonly<Record<ViewName, ViewRow>> = {
     place: 'tab',
     // Microsoft Pinyin uses Ctrl+Shift+F to switch between simplified and traditional characters.
     keys: ['Mod+Shift+F', 'Mod+Alt+S'],
-    component: defineAsyncComponent(() => import('../search/SearchView.vue')),
+    component: defineAsyncComponent(() => import('../../../../features/search/view/SearchView.vue')),
   },
   lab: {
     icon: Microscope,
     place: 'tab',
-    component: defineAsyncComponent(() => import('../lab/LabView.vue')),
+    component: defineAsyncComponent(() => import('../../../../features/lab/view/LabView.vue')),
     when: (state) => labOf(state) !== undefined,
   },
   health: {
     icon: ChartLine,
     place: 'tab',
     when: hasServers,
-    component: defineAsyncComponent(() => import('../monitoring/HealthView.vue')),
+    component: defineAsyncComponent(() => import('../../../../features/health/view/HealthView.vue')),
   },
   changes: {
     icon: Clock,
     place: 'tab',
     when: isDataDir,
-    component: defineAsyncComponent(() => import('../data-dir/ChangesView.vue')),
+    component: defineAsyncComponent(() => import('../../../../features/data-dir/view/ChangesView.vue')),
   },
   sessions: {
     icon: Users,
     place: 'tab',
     when: hasServers,
-    component: defineAsyncComponent(() => import('../sessions/SessionsView.vue')),
+    component: defineAsyncComponent(() => import('../../../../features/sessions/view/SessionsView.vue')),
   },
-  locks: { icon: Lock, place: 'tab', component: defineAsyncComponent(() => import('../locks/LocksView.vue')) },
+  locks: { icon: Lock, place: 'tab', component: defineAsyncComponent(() => import('../../../../features/coordination/view/locks/LocksView.vue')) },
   services: {
     icon: Server,
     place: 'tab',
-    component: defineAsyncComponent(() => import('../services/ServicesView.vue')),
+    component: defineAsyncComponent(() => import('../../../../features/coordination/view/services/ServicesView.vue')),
   },
   configuration: {
     icon: SlidersHorizontal,
     place: 'tab',
-    component: defineAsyncComponent(() => import('../configuration/ConfigurationView.vue')),
+    component: defineAsyncComponent(() => import('../../../../features/configuration/view/ConfigurationView.vue')),
     found: (connectionId) =>
       useConfigurationStore().places(connectionId).length > 0 ||
       useConfigurationStore().firstPlace(connectionId) !== null,
   },
-  space: { icon: ChartPie, place: 'tab', component: defineAsyncComponent(() => import('../space/SpaceView.vue')) },
+  space: { icon: ChartPie, place: 'tab', component: defineAsyncComponent(() => import('../../../../features/search/view/space/SpaceView.vue')) },
   products: {
     // Above the tree stand the products themselves.
     icon: Share2,
     place: 'tab',
     found: () => false,
-    component: defineAsyncComponent(() => import('../lenses/ProductsView.vue')),
+    component: defineAsyncComponent(() => import('../../../../features/lenses/view/ProductsView.vue')),
     each: {
-      component: defineAsyncComponent(() => import('../lenses/ProductView.vue')),
+      component: defineAsyncComponent(() => import('../../../../features/lenses/view/ProductView.vue')),
       title: (connectionId, subject) => useLensesStore().titleOf(connectionId, placeOf(subject)),
     },
   },
@@ -120,7 +120,7 @@ export const VIEWS: Readonly<Record<ViewName, ViewRow>> = {
     place: 'tab',
     when: mayPractise,
     found: () => false,
-    component: defineAsyncComponent(() => import('../comparisons/ComparisonsView.vue')),
+    component: defineAsyncComponent(() => import('../../../../features/comparisons/view/ComparisonsView.vue')),
   },
   feed: {
     icon: Activity,
@@ -145,13 +145,13 @@ export const VIEWS: Readonly<Record<ViewName, ViewRow>> = {
     place: 'panel',
     keys: ['Mod+Shift+Y'],
     when: hasServers,
-    component: defineAsyncComponent(() => import('../console/ConsolePanel.vue')),
+    component: defineAsyncComponent(() => import('../../../../features/console/view/ConsolePanel.vue')),
   },
   practice: {
     icon: FlaskConical,
     place: 'panel',
     when: mayPractise,
-    component: defineAsyncComponent(() => import('../practice/PracticePanel.vue')),
+    component: defineAsyncComponent(() => import('../../../../features/playground/view/PracticePanel.vue')),
   },
 };
 

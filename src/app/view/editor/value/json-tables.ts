@@ -1,6 +1,6 @@
 /** The lists of alike objects in JSON, as tables. In: text. Out: cells as they are written, so that long numbers keep their digits. Pure. */
 
-import { fieldText, parseJson, type JsonNode } from '../../../filter/json-path.ts';
+import { fieldText, parseJson, type JsonNode } from '../../../../core/filter/json-path.ts';
 
 export interface JsonRow {
   /** Its place in the list, or its name in the object. */

@@ -1,10 +1,10 @@
 /** A value within layers while it is looked at, edited and compared. Pure. */
 
-import { plainText, utf8Bytes } from '../../../values/charsets/unicode.ts';
-import { LAYERS, type LayerName } from '../../../values/layers.ts';
-import { closeValue, openValue, type OpenedValue } from '../../../values/open-value.ts';
-import { ValueError, attempt } from '../../../values/value-error.ts';
-import { chainOf, valueText } from '../../../values/value-text.ts';
+import { plainText, utf8Bytes } from '../../../../core/values/charsets/unicode.ts';
+import { LAYERS, type LayerName } from '../../../../core/values/layers.ts';
+import { closeValue, openValue, type OpenedValue } from '../../../../core/values/open-value.ts';
+import { ValueError, attempt } from '../../../../core/values/value-error.ts';
+import { chainOf, valueText } from '../../../../core/values/value-text.ts';
 
 /** An edit as it was made: its content, and the layers that it goes back through. */
 export interface LayeredEdit extends OpenedValue {

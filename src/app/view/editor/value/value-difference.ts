@@ -3,7 +3,7 @@
  * side, or, where those would say nothing or cost too much, the first place that differs. Pure.
  */
 
-import { formatJson } from '../../../values/json-text.ts';
+import { formatJson } from '../../../../core/values/json-text.ts';
 import { ROW_BYTES, hexLines } from './hex-text.ts';
 import { lineMeasures, withLineEnding, type LineEnding, type TextForm } from './text-form.ts';
 import { detect, type Detected, type TextKind } from './value-kind.ts';

@@ -1,7 +1,7 @@
 /** One edit for many values: a replacement, a property, a field of JSON. Must hold: whatever it does not mean stays, to the byte. */
 
-import { fieldsAt, parseJson, parseJsonPath, type JsonNode, type JsonPath } from '../../../filter/json-path.ts';
-import { compileExpression, type Span } from '../../../filter/text-pattern.ts';
+import { fieldsAt, parseJson, parseJsonPath, type JsonNode, type JsonPath } from '../../../../core/filter/json-path.ts';
+import { compileExpression, type Span } from '../../../../core/filter/text-pattern.ts';
 
 /** A place of a text, and what is to stand there. */
 export interface Splice extends Span {

@@ -3,8 +3,8 @@
  * Must hold: what is called text here is valid UTF-8; the kind decides only how a value is shown first, never what is saved.
  */
 
-import { hasControls } from '../../../values/charsets/unicode.ts';
-import { jsonProblem } from '../../../values/json-text.ts';
+import { hasControls } from '../../../../core/values/charsets/unicode.ts';
+import { jsonProblem } from '../../../../core/values/json-text.ts';
 import { readText, type TextForm } from './text-form.ts';
 
 export type TextKind = 'json' | 'xml' | 'yaml' | 'properties' | 'text';

@@ -3,7 +3,7 @@
  * comes or goes, and only where an element holds nothing but other elements: what an element says stays as it is.
  */
 
-import { indentOf } from '../../../values/json-text.ts';
+import { indentOf } from '../../../../core/values/json-text.ts';
 import { xmlProblem } from './xml-text.ts';
 
 /** All parts of a well-formed text: comment, CDATA, instruction, document type, end tag, tag, text. */

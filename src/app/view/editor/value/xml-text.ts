@@ -4,7 +4,7 @@
  */
 
 import { parseXml, XmlError } from '@rgrove/parse-xml';
-import { lineAndColumn, type TextProblem } from '../../../values/json-text.ts';
+import { lineAndColumn, type TextProblem } from '../../../../core/values/json-text.ts';
 
 export type XmlFault =
   | 'empty'

@@ -1,6 +1,6 @@
 /** What failures say: a title for each code a person may meet, what to try, and the names of layers. */
 
-import type { FailureCode } from '../../../model/failure-codes.ts';
+import type { FailureCode } from '../../../../core/model/failure-codes.ts';
 
 export const error = {
   NoSsh: 'There is no ssh on this machine',

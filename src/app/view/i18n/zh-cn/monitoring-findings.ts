@@ -1,7 +1,7 @@
 /** The findings of alarms and of the check-up. */
 
-import type { FINDINGS } from '../../../monitoring/words/findings.ts';
-import type { KEEPER_FINDINGS } from '../../../monitoring/words/keeper-findings.ts';
+import type { FINDINGS } from '../../../../features/health/core/messages/findings.ts';
+import type { KEEPER_FINDINGS } from '../../../../features/health/core/messages/keeper-findings.ts';
 import type { Same } from '../same.ts';
 
 export const findings: Same<typeof FINDINGS> = {

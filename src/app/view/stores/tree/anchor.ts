@@ -1,7 +1,7 @@
 /** Keeps rows on screen where they are while rows above them come and go. */
 
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
-import { joinPath } from '../../../model/zpath.ts';
+import { joinPath } from '../../../../core/model/zpath.ts';
 
 /** How many rows below the topmost one may serve to find the place again. */
 const ANCHORS_MAX = 60;

@@ -1,6 +1,6 @@
 /** Whether there are nodes, asked of the server beside the tree. */
 
-import { isWithin, pathLineage } from '../../../model/zpath.ts';
+import { isWithin, pathLineage } from '../../../../core/model/zpath.ts';
 import { backend } from '../backend.ts';
 
 /** False for each path where no node is; without an answer there may be one. */

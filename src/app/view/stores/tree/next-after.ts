@@ -1,7 +1,7 @@
 /** Which node is next when others go. */
 
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
-import { isWithin, parentPath } from '../../../model/zpath.ts';
+import { isWithin, parentPath } from '../../../../core/model/zpath.ts';
 
 /**
  * The next sibling of a node that is about to go, by the order of the tree; else its parent.

@@ -1,6 +1,6 @@
 /** Opens what leads to a path, from the top. In: the tree. Must hold: nothing is listed beside the way. */
 
-import { pathLineage } from '../../../model/zpath.ts';
+import { pathLineage } from '../../../../core/model/zpath.ts';
 import type { FlatTree, Place } from '../../base/tree/flat-tree.ts';
 
 interface Tree {

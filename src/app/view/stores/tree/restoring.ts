@@ -4,7 +4,7 @@
  */
 
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
-import { isWithin, pathLineage } from '../../../model/zpath.ts';
+import { isWithin, pathLineage } from '../../../../core/model/zpath.ts';
 
 /** With one of these, what a node lists is not known. */
 const UNHEARD = ['failed', 'wide', 'denied'];

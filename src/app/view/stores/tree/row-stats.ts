@@ -5,7 +5,7 @@
  */
 
 import type { Result } from '../../../contract/contract.ts';
-import type { Stat } from '../../../model/stat.ts';
+import type { Stat } from '../../../../core/model/stat.ts';
 import { NOTE_ROW, type FlatTree, type Place } from '../../base/tree/flat-tree.ts';
 import { Mark, UNKNOWN_COUNT } from '../../base/tree/listing.ts';
 import { backend } from '../backend.ts';

@@ -7,8 +7,8 @@
 import { shallowRef } from 'vue';
 import type { EventPayload, Result } from '../../../contract/contract.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import type { Stat } from '../../../model/stat.ts';
-import { isWithin, parentPath, pathLineage } from '../../../model/zpath.ts';
+import type { Stat } from '../../../../core/model/stat.ts';
+import { isWithin, parentPath, pathLineage } from '../../../../core/model/zpath.ts';
 import { betweenFrames, NewestWork } from '../../base/steps.ts';
 import { FlatTree, type Place } from '../../base/tree/flat-tree.ts';
 import { Mark, UNKNOWN_COUNT } from '../../base/tree/listing.ts';

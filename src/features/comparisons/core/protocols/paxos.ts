@@ -3,7 +3,7 @@
  * no end proposes a no-op under a higher ballot, and has to take over whatever a majority may have accepted.
  */
 
-import type { ProtocolDecision } from '../../contract/comparisons.ts';
+import type { ProtocolDecision } from '../../contract.ts';
 import {
   LEADER,
   MACHINES,

@@ -3,7 +3,7 @@
  * takes over, and commits if anybody it reaches has pre-committed. One that comes back from the dead asks first.
  */
 
-import type { ProtocolDecision } from '../../contract/comparisons.ts';
+import type { ProtocolDecision } from '../../contract.ts';
 import {
   LEADER,
   onSilence,

@@ -3,7 +3,7 @@
  * others (cooperative termination); a coordinator without a decision aborts.
  */
 
-import type { ProtocolDecision } from '../../contract/comparisons.ts';
+import type { ProtocolDecision } from '../../contract.ts';
 import { LEADER, onSilence, type SimulatedProtocol } from '../three-machines.ts';
 
 type Message = 'PREPARE' | 'YES' | 'COMMIT' | 'ABORT' | 'DECISION?' | 'UNSURE';

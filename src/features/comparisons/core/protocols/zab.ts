@@ -3,19 +3,19 @@
  * here: a disk that takes no time, and links without sockets.
  */
 
-import { silentLogger } from '../../base/logger.ts';
-import type { Task } from '../../ensemble/replication/effects.ts';
-import type { ElectionEffects } from '../../ensemble/replication/election/election-effects.ts';
-import { ELECTION_DEFAULTS, FastLeaderElection } from '../../ensemble/replication/election/fast-leader-election.ts';
-import { CommittedLog } from '../../ensemble/replication/leader/committed-log.ts';
-import type { LeaderInput } from '../../ensemble/replication/leader/leader-input.ts';
-import { Leader } from '../../ensemble/replication/leader/leader.ts';
-import { Learner, type LearnerInput } from '../../ensemble/replication/learner/learner.ts';
-import type { LeaderMessage, LearnerMessage } from '../../ensemble/replication/messages.ts';
-import { parseMembershipText } from '../../ensemble/replication/quorum/membership.ts';
-import type { Transaction } from '../../ensemble/txn/transaction.ts';
-import { counterOf, epochOf, makeZxid } from '../../model/zxid.ts';
-import { decodeNotification, STATE } from '../../wire/quorum/notification.ts';
+import { silentLogger } from '../../../../core/base/logger.ts';
+import type { Task } from '../../../../server/replication/effects.ts';
+import type { ElectionEffects } from '../../../../server/replication/election/election-effects.ts';
+import { ELECTION_DEFAULTS, FastLeaderElection } from '../../../../server/replication/election/fast-leader-election.ts';
+import { CommittedLog } from '../../../../server/replication/leader/committed-log.ts';
+import type { LeaderInput } from '../../../../server/replication/leader/leader-input.ts';
+import { Leader } from '../../../../server/replication/leader/leader.ts';
+import { Learner, type LearnerInput } from '../../../../server/replication/learner/learner.ts';
+import type { LeaderMessage, LearnerMessage } from '../../../../server/replication/messages.ts';
+import { parseMembershipText } from '../../../../server/replication/quorum/membership.ts';
+import type { Transaction } from '../../../../server/txn/transaction.ts';
+import { counterOf, epochOf, makeZxid } from '../../../../core/model/zxid.ts';
+import { decodeNotification, STATE } from '../../../../core/wire/quorum/notification.ts';
 import {
   LEADER,
   MACHINES,

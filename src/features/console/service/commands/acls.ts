@@ -1,12 +1,12 @@
 /** ACLs, and who the session is. */
 
-import { encodeUtf8 } from '../../../base/text.ts';
-import { formatAcl, formatPerms, isMasked, parseAcl, type Acl, type Id } from '../../../model/acl.ts';
-import { looksLikeTwoEntries, splitAclEntries } from '../../../model/acl-words.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { aclPrint } from '../../../transfer/prints.ts';
-import { digestId } from '../../acl/digest.ts';
-import { rightsOf } from '../../../model/acl-rights.ts';
+import { encodeUtf8 } from '../../../../core/base/text.ts';
+import { formatAcl, formatPerms, isMasked, parseAcl, type Acl, type Id } from '../../../../core/model/acl.ts';
+import { looksLikeTwoEntries, splitAclEntries } from '../../../../core/model/acl-words.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { aclPrint } from '../../../../core/transfer/prints.ts';
+import { digestId } from '../../../../app/service/acl/digest.ts';
+import { rightsOf } from '../../../../core/model/acl-rights.ts';
 import { misuse } from '../console-error.ts';
 import { pathPart, statFields } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';

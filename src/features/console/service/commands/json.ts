@@ -8,11 +8,11 @@ import {
   parseJsonPath,
   type JsonNode,
   type JsonPath,
-} from '../../../filter/json-path.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
-import { formatJson } from '../../../values/json-text.ts';
-import { valueText } from '../../../values/value-text.ts';
+} from '../../../../core/filter/json-path.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
+import { formatJson } from '../../../../core/values/json-text.ts';
+import { valueText } from '../../../../core/values/value-text.ts';
 import { misuse, refusal } from '../console-error.ts';
 import { pathPart } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';

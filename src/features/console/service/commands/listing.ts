@@ -1,9 +1,9 @@
 /** The shape and size of a subtree. */
 
-import { statIfShown } from '../../../client/presence.ts';
-import { joinPath, nodeName } from '../../../model/zpath.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { measureSpace } from '../../search/measure-space.ts';
+import { statIfShown } from '../../../../core/client/presence.ts';
+import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
+import { measureSpace } from '../../../search/service/measure-space.ts';
 import { pathPart, statFields } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 import { eachListing, inOrder, withWalk } from '../walking.ts';

@@ -1,12 +1,12 @@
 /** Which client stands behind a node or a session. */
 
-import { parseConnectString } from '../../../client/connect-string.ts';
-import { ErrorCode } from '../../../model/error-code.ts';
-import { KeeperError } from '../../../model/errors.ts';
-import { formatId, parseId } from '../../../model/zxid.ts';
-import { isLeft } from '../../../transfer/source.ts';
-import { noteUnreadable, visitAll } from '../../search/ground.ts';
-import { findSessions } from '../../sessions/find-sessions.ts';
+import { parseConnectString } from '../../../../core/client/connect-string.ts';
+import { ErrorCode } from '../../../../core/model/error-code.ts';
+import { KeeperError } from '../../../../core/model/errors.ts';
+import { formatId, parseId } from '../../../../core/model/zxid.ts';
+import { isLeft } from '../../../../core/transfer/source.ts';
+import { noteUnreadable, visitAll } from '../../../search/service/ground.ts';
+import { findSessions } from '../../../sessions/service/find-sessions.ts';
 import { refusal } from '../console-error.ts';
 import { pathPart } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';

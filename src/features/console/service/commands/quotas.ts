@@ -1,8 +1,8 @@
 /** Quotas, with the nodes and texts that zkCli makes (SetQuotaCommand, DelQuotaCommand). */
 
-import { decodeUtf8 } from '../../../base/text.ts';
-import { Op } from '../../../client/op.ts';
-import { isAnswer } from '../../../model/errors.ts';
+import { decodeUtf8 } from '../../../../core/base/text.ts';
+import { Op } from '../../../../core/client/op.ts';
+import { isAnswer } from '../../../../core/model/errors.ts';
 import {
   formatQuota,
   limitsPath,
@@ -10,10 +10,10 @@ import {
   parseQuota,
   QUOTA_FLAGS,
   statsPath,
-} from '../../../model/quota-nodes.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { topOf } from '../../../model/zpath.ts';
-import { quotaCreation, quotaNodes, refuseUnsupportedLimits } from '../../quotas/quota-handlers.ts';
+} from '../../../../core/model/quota-nodes.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { topOf } from '../../../../core/model/zpath.ts';
+import { quotaCreation, quotaNodes, refuseUnsupportedLimits } from '../../../quotas/service/quota-handlers.ts';
 import { misuse, refusal } from '../console-error.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 import { setValue } from '../writing/one-node.ts';

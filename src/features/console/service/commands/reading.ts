@@ -1,12 +1,12 @@
 /** Moving about, and reading one node. */
 
-import { toBase64 } from '../../../base/base64.ts';
-import { NO_BYTES } from '../../../base/bytes.ts';
-import { isThere } from '../../../client/presence.ts';
-import { ErrorCode } from '../../../model/error-code.ts';
-import { KeeperError } from '../../../model/errors.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { joinPath } from '../../../model/zpath.ts';
+import { toBase64 } from '../../../../core/base/base64.ts';
+import { NO_BYTES } from '../../../../core/base/bytes.ts';
+import { isThere } from '../../../../core/client/presence.ts';
+import { ErrorCode } from '../../../../core/model/error-code.ts';
+import { KeeperError } from '../../../../core/model/errors.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { joinPath } from '../../../../core/model/zpath.ts';
 import { saveValue } from '../files.ts';
 import { hexText, listParts, pathPart, statFields, statText, valueFields } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';

@@ -1,7 +1,7 @@
 /** Commands about commands. */
 
-import { decodeUtf8 } from '../../../base/text.ts';
-import { pause, throwIfCancelled } from '../../../tasks/cancel.ts';
+import { decodeUtf8 } from '../../../../core/base/text.ts';
+import { pause, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import { misuse } from '../console-error.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 import type { ConsoleOutput } from '../ports.ts';

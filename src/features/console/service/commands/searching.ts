@@ -1,11 +1,11 @@
 /** Finding nodes: by the common filter, and by zk_shell's expressions. */
 
-import { WORDS, type Filter } from '../../../filter/filter.ts';
-import { FIND_OPTIONS, joinFilter } from '../../../filter/find-options.ts';
-import { parseFilter } from '../../../filter/parse-filter.ts';
-import { containing, matching, type TextPattern } from '../../../filter/text-pattern.ts';
-import { findNodes } from '../../search/find-nodes.ts';
-import { sessionsOfMachines } from '../../search/machines.ts';
+import { WORDS, type Filter } from '../../../../core/filter/filter.ts';
+import { FIND_OPTIONS, joinFilter } from '../../../../core/filter/find-options.ts';
+import { parseFilter } from '../../../../core/filter/parse-filter.ts';
+import { containing, matching, type TextPattern } from '../../../../core/filter/text-pattern.ts';
+import { findNodes } from '../../../search/service/find-nodes.ts';
+import { sessionsOfMachines } from '../../../search/service/machines.ts';
 import { misuse, refusal } from '../console-error.ts';
 import { pathPart, statFields } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';

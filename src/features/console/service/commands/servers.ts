@@ -1,19 +1,19 @@
 /** Four-letter words, and the members of the ensemble. */
 
-import { NO_BYTES } from '../../../base/bytes.ts';
-import { decodeTextFile } from '../../../base/text-file.ts';
-import { decodeUtf8 } from '../../../base/text.ts';
-import type { ReconfigChange } from '../../../client/api.ts';
-import { parseConnectString } from '../../../client/connect-string.ts';
-import type { ServerAddress } from '../../../client/transport.ts';
-import { UnsupportedError } from '../../../model/capabilities.ts';
-import { ZooError } from '../../../model/errors.ts';
-import { formatAddress } from '../../../model/server-names.ts';
-import { CONFIG_PATH } from '../../../model/zpath.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { mapPooled } from '../../../tasks/pool.ts';
-import { isRefused, parseMntr, parseSrvr } from '../../cluster/parse-srvr.ts';
-import { mayHaveWritten } from '../../history/keep.ts';
+import { NO_BYTES } from '../../../../core/base/bytes.ts';
+import { decodeTextFile } from '../../../../core/base/text-file.ts';
+import { decodeUtf8 } from '../../../../core/base/text.ts';
+import type { ReconfigChange } from '../../../../core/client/api.ts';
+import { parseConnectString } from '../../../../core/client/connect-string.ts';
+import type { ServerAddress } from '../../../../core/client/transport.ts';
+import { UnsupportedError } from '../../../../core/model/capabilities.ts';
+import { ZooError } from '../../../../core/model/errors.ts';
+import { formatAddress } from '../../../../core/model/server-names.ts';
+import { CONFIG_PATH } from '../../../../core/model/zpath.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
+import { mapPooled } from '../../../../core/tasks/pool.ts';
+import { isRefused, parseMntr, parseSrvr } from '../../../../app/service/cluster/parse-srvr.ts';
+import { mayHaveWritten } from '../../../../app/service/history/keep.ts';
 import { misuse, refusal } from '../console-error.ts';
 import { statFields } from '../formats.ts';
 import type { CommandGroup, ConsoleCommand, Invocation } from '../invocation.ts';

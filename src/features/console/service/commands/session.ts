@@ -1,7 +1,7 @@
 /** The console's own session. */
 
-import { formatAddress } from '../../../model/server-names.ts';
-import { formatId } from '../../../model/zxid.ts';
+import { formatAddress } from '../../../../core/model/server-names.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 
 async function connect(call: Invocation): Promise<void> {

@@ -1,21 +1,21 @@
 /** Deleting, copying, moving and comparing subtrees, also those of other ensembles and of exports. */
 
-import { NO_BYTES } from '../../../base/bytes.ts';
-import { encodeUtf8 } from '../../../base/text.ts';
-import { isThere } from '../../../client/presence.ts';
-import { glob, readVisibleGlob } from '../../../filter/text-pattern.ts';
-import { OPEN_ACL } from '../../../model/acl.ts';
-import { CreateMode } from '../../../model/create-mode.ts';
-import { ErrorCode } from '../../../model/error-code.ts';
-import { KeeperError } from '../../../model/errors.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { joinPath, nodeName, pathLineage, topOf } from '../../../model/zpath.ts';
-import { mapPooled } from '../../../tasks/pool.ts';
-import { anew } from '../../../transfer/anew.ts';
-import type { ItemAction, LiveSide, Side } from '../../../transfer/api.ts';
-import { relativePath } from '../../../transfer/order.ts';
-import { walkSubtree } from '../../nodes/delete-preview.ts';
-import { isUndeletable } from '../../nodes/system-paths.ts';
+import { NO_BYTES } from '../../../../core/base/bytes.ts';
+import { encodeUtf8 } from '../../../../core/base/text.ts';
+import { isThere } from '../../../../core/client/presence.ts';
+import { glob, readVisibleGlob } from '../../../../core/filter/text-pattern.ts';
+import { OPEN_ACL } from '../../../../core/model/acl.ts';
+import { CreateMode } from '../../../../core/model/create-mode.ts';
+import { ErrorCode } from '../../../../core/model/error-code.ts';
+import { KeeperError } from '../../../../core/model/errors.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { joinPath, nodeName, pathLineage, topOf } from '../../../../core/model/zpath.ts';
+import { mapPooled } from '../../../../core/tasks/pool.ts';
+import { anew } from '../../../../core/transfer/anew.ts';
+import type { ItemAction, LiveSide, Side } from '../../../../core/transfer/api.ts';
+import { relativePath } from '../../../../core/transfer/order.ts';
+import { walkSubtree } from '../../../../app/service/nodes/delete-preview.ts';
+import { isUndeletable } from '../../../../app/service/nodes/system-paths.ts';
 import { misuse, refusal } from '../console-error.ts';
 import { saveValue } from '../files.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';

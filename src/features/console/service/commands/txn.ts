@@ -1,12 +1,12 @@
 /** Several writes as one `multi`. */
 
-import type { MultiOp } from '../../../client/api.ts';
-import { Op } from '../../../client/op.ts';
-import { CreateMode } from '../../../model/create-mode.ts';
-import { ErrorCode } from '../../../model/error-code.ts';
-import { KeeperError } from '../../../model/errors.ts';
-import { parentPath, topOf } from '../../../model/zpath.ts';
-import { isSequentialCreate } from '../../history/record-multi.ts';
+import type { MultiOp } from '../../../../core/client/api.ts';
+import { Op } from '../../../../core/client/op.ts';
+import { CreateMode } from '../../../../core/model/create-mode.ts';
+import { ErrorCode } from '../../../../core/model/error-code.ts';
+import { KeeperError } from '../../../../core/model/errors.ts';
+import { parentPath, topOf } from '../../../../core/model/zpath.ts';
+import { isSequentialCreate } from '../../../../app/service/history/record-multi.ts';
 import { misuse } from '../console-error.ts';
 import { pathPart } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';

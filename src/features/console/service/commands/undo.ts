@@ -1,16 +1,16 @@
 /** Taking writes back. Must hold: without an id it is a write of this console, never one that somebody made elsewhere. */
 
-import type { HistoryOperation } from '../../../contract/history.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { topOf } from '../../../model/zpath.ts';
-import { onCancel } from '../../../base/signal.ts';
-import { throwIfCancelled } from '../../../tasks/cancel.ts';
-import type { JobItem } from '../../../transfer/api.ts';
-import { absolutePath } from '../../../transfer/order.ts';
-import { touches } from '../../history/history-handlers.ts';
-import { UNKNOWN_SEQUENCE } from '../../history/record-creates.ts';
-import { createUndoJob, findUndoRoot } from '../../history/undo-job.ts';
-import { isRestored } from '../../history/undo-rules.ts';
+import type { HistoryOperation } from '../../../../app/contract/history.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { topOf } from '../../../../core/model/zpath.ts';
+import { onCancel } from '../../../../core/base/signal.ts';
+import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
+import type { JobItem } from '../../../../core/transfer/api.ts';
+import { absolutePath } from '../../../../core/transfer/order.ts';
+import { touches } from '../../../../app/service/history/history-handlers.ts';
+import { UNKNOWN_SEQUENCE } from '../../../../app/service/history/record-creates.ts';
+import { createUndoJob, findUndoRoot } from '../../../../app/service/history/undo-job.ts';
+import { isRestored } from '../../../../app/service/history/undo-rules.ts';
 import { refusal, type ConsoleError } from '../console-error.ts';
 import { pathPart } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';

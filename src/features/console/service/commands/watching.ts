@@ -1,13 +1,13 @@
 /** Watches that stay. */
 
-import { onCancel } from '../../../base/signal.ts';
-import type { WatchedEvent, Watcher } from '../../../client/api.ts';
-import { ErrorCode } from '../../../model/error-code.ts';
-import { KeeperError, ZooError } from '../../../model/errors.ts';
-import { AddWatchMode, EventType, eventName, WatcherType } from '../../../model/watch.ts';
-import { joinPath } from '../../../model/zpath.ts';
-import { createCancel, pause, throwIfCancelled } from '../../../tasks/cancel.ts';
-import { RecentMap } from '../../util/recent-map.ts';
+import { onCancel } from '../../../../core/base/signal.ts';
+import type { WatchedEvent, Watcher } from '../../../../core/client/api.ts';
+import { ErrorCode } from '../../../../core/model/error-code.ts';
+import { KeeperError, ZooError } from '../../../../core/model/errors.ts';
+import { AddWatchMode, EventType, eventName, WatcherType } from '../../../../core/model/watch.ts';
+import { joinPath } from '../../../../core/model/zpath.ts';
+import { createCancel, pause, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
+import { RecentMap } from '../../../../app/service/util/recent-map.ts';
 import { misuse } from '../console-error.ts';
 import { listParts, pathPart } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';

@@ -1,13 +1,13 @@
 /** The handlers of `console.*`. Must hold: a console's session ends with its view, and with its connection. */
 
-import type { CancelSignal } from '../../../base/signal.ts';
-import type { Params, Result } from '../../../contract/contract.ts';
-import { UsageError } from '../../../model/errors.ts';
-import { createCancel, type CancelSource } from '../../../tasks/cancel.ts';
-import type { ConnectionsService } from '../../connections/connections-service.ts';
-import type { Caller, HandlersOf, Tell } from '../../context.ts';
-import type { Journal } from '../../history/journal.ts';
-import { authInfoOf, type Credentials } from '../../profiles/credentials.ts';
+import type { CancelSignal } from '../../../../core/base/signal.ts';
+import type { Params, Result } from '../../../../app/contract/contract.ts';
+import { UsageError } from '../../../../core/model/errors.ts';
+import { createCancel, type CancelSource } from '../../../../core/tasks/cancel.ts';
+import type { ConnectionsService } from '../../../../app/service/connections/connections-service.ts';
+import type { Caller, HandlersOf, Tell } from '../../../../app/service/context.ts';
+import type { Journal } from '../../../../app/service/history/journal.ts';
+import { authInfoOf, type Credentials } from '../../../../app/service/profiles/credentials.ts';
 import { Shell } from '../shell.ts';
 import { PanelOutput } from './panel-output.ts';
 import { openPanelSession, type PanelParts } from './panel-session.ts';

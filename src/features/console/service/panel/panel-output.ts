@@ -1,12 +1,12 @@
 /** What a console prints, on its way to the window: gathered, and bounded however much there is. */
 
-import type { Clock } from '../../../base/clock.ts';
-import { onCancel, type CancelSignal } from '../../../base/signal.ts';
-import { decodeUtf8 } from '../../../base/text.ts';
-import { CONSOLE_LINES_MAX, lineWeight, type ConsoleLine } from '../../../contract/console.ts';
-import { harmless } from '../../../model/visible-text.ts';
-import { createThrottle, type Throttle } from '../../../tasks/throttle.ts';
-import type { Tell } from '../../context.ts';
+import type { Clock } from '../../../../core/base/clock.ts';
+import { onCancel, type CancelSignal } from '../../../../core/base/signal.ts';
+import { decodeUtf8 } from '../../../../core/base/text.ts';
+import { CONSOLE_LINES_MAX, lineWeight, type ConsoleLine } from '../../contract.ts';
+import { harmless } from '../../../../core/model/visible-text.ts';
+import { createThrottle, type Throttle } from '../../../../core/tasks/throttle.ts';
+import type { Tell } from '../../../../app/service/context.ts';
 import type { ConsoleOutput } from '../ports.ts';
 import { textIn, type ConsoleLanguage } from '../texts/texts.ts';
 

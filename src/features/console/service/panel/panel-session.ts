@@ -1,11 +1,11 @@
 /** The session of a console in the window: by the connection's way and with its credentials, and every request in its log. */
 
-import { parseConnectString } from '../../../client/connect-string.ts';
-import { formatAddress } from '../../../model/server-names.ts';
-import type { OpenConnection } from '../../connections/open-connection.ts';
-import type { AskServer, Ports } from '../../ports.ts';
-import { askingOf } from '../../sessions/asking.ts';
-import { endpointSourceOf, type SessionParts } from '../../transfer/job-sessions.ts';
+import { parseConnectString } from '../../../../core/client/connect-string.ts';
+import { formatAddress } from '../../../../core/model/server-names.ts';
+import type { OpenConnection } from '../../../../app/service/connections/open-connection.ts';
+import type { AskServer, Ports } from '../../../../app/service/ports.ts';
+import { askingOf } from '../../../sessions/service/asking.ts';
+import { endpointSourceOf, type SessionParts } from '../../../../app/service/jobs/job-sessions.ts';
 import { refusal } from '../console-error.ts';
 import { areServersOf, ownSource } from '../own-source.ts';
 import type { ConsoleSession } from '../ports.ts';

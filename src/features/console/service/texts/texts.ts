@@ -1,6 +1,6 @@
 /** What the console says, in the window's languages. Results keep zkCli's form in all of them, since scripts read them. */
 
-import { visible } from '../../../model/visible-text.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
 import { ENGLISH } from './en.ts';
 import { CHINESE } from './zh-cn.ts';
 

@@ -1,7 +1,7 @@
 /** What stands before every write of the console. */
 
-import { isTyped } from '../../../model/visible-text.ts';
-import { throwIfCancelled } from '../../../tasks/cancel.ts';
+import { isTyped } from '../../../../core/model/visible-text.ts';
+import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import { ConsoleError, misuse, refusal } from '../console-error.ts';
 import type { Invocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';

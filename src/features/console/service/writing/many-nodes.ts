@@ -1,16 +1,16 @@
 /** Work on subtrees, by the window's own engines: previewed, kept in History, and cancelled to a known state. */
 
-import { onCancel } from '../../../base/signal.ts';
-import { cautionWords } from '../../../model/caution-words.ts';
-import { formatWarningPaths, type JobWarning } from '../../../model/job-warnings.ts';
-import { nodeName, topOf } from '../../../model/zpath.ts';
-import { throwIfCancelled } from '../../../tasks/cancel.ts';
-import type { BeforeSink, Job, JobCounts, JobDeps, JobItem, LiveSide, Work } from '../../../transfer/api.ts';
-import { createJob } from '../../../transfer/job.ts';
-import { absolutePath } from '../../../transfer/order.ts';
-import type { OperationFacts } from '../../history/journal.ts';
-import type { PlannedNode } from '../../nodes/delete-preview.ts';
-import { deletePlanned } from '../../nodes/delete-run.ts';
+import { onCancel } from '../../../../core/base/signal.ts';
+import { cautionWords } from '../../../../core/model/caution-words.ts';
+import { formatWarningPaths, type JobWarning } from '../../../../core/model/job-warnings.ts';
+import { nodeName, topOf } from '../../../../core/model/zpath.ts';
+import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
+import type { BeforeSink, Job, JobCounts, JobDeps, JobItem, LiveSide, Work } from '../../../../core/transfer/api.ts';
+import { createJob } from '../../../../core/transfer/job.ts';
+import { absolutePath } from '../../../../core/transfer/order.ts';
+import type { OperationFacts } from '../../../../app/service/history/journal.ts';
+import type { PlannedNode } from '../../../../app/service/nodes/delete-preview.ts';
+import { deletePlanned } from '../../../../app/service/nodes/delete-run.ts';
 import { ConsoleError, refusal } from '../console-error.ts';
 import { pathPart } from '../formats.ts';
 import type { Invocation } from '../invocation.ts';

@@ -1,11 +1,11 @@
 /** One node overwritten or deleted. Must hold: what somebody wrote since the value was shown is not lost unasked. */
 
-import { ErrorCode } from '../../../model/error-code.ts';
-import { isAnswer, KeeperError } from '../../../model/errors.ts';
-import { changedLines } from '../../../model/line-diff.ts';
-import type { BeforeImage } from '../../../transfer/api.ts';
-import { dataPrint } from '../../../transfer/prints.ts';
-import { isPlaceholder } from '../../history/image-of.ts';
+import { ErrorCode } from '../../../../core/model/error-code.ts';
+import { isAnswer, KeeperError } from '../../../../core/model/errors.ts';
+import { changedLines } from '../../../../core/model/line-diff.ts';
+import type { BeforeImage } from '../../../../core/transfer/api.ts';
+import { dataPrint } from '../../../../core/transfer/prints.ts';
+import { isPlaceholder } from '../../../../app/service/history/image-of.ts';
 import { refusal } from '../console-error.ts';
 import { statFields } from '../formats.ts';
 import type { Invocation } from '../invocation.ts';

@@ -1,8 +1,8 @@
 /** Writes, kept in History before and remembered for `undo` after. */
 
-import { visible } from '../../../model/visible-text.ts';
-import type { OperationFacts } from '../../history/journal.ts';
-import type { PlannedNode } from '../../nodes/delete-preview.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import type { OperationFacts } from '../../../../app/service/history/journal.ts';
+import type { PlannedNode } from '../../../../app/service/nodes/delete-preview.ts';
 import type { Invocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import type { OwnWrite } from '../shell-state.ts';

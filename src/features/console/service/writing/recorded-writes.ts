@@ -3,14 +3,14 @@
  * the version of its image and repeated on a conflict, so that History has exactly the state that it overwrote.
  */
 
-import type { MultiOp } from '../../../client/api.ts';
-import { ErrorCode } from '../../../model/error-code.ts';
-import { isAnswer, KeeperError } from '../../../model/errors.ts';
-import type { BeforeImage } from '../../../transfer/api.ts';
-import { findUndoObstacle, imageOrPlaceholder, isPlaceholder } from '../../history/image-of.ts';
-import type { OperationFacts } from '../../history/journal.ts';
-import { mayHaveWritten, whileRecorded } from '../../history/keep.ts';
-import { prepareTransaction, sendRecordedMulti } from '../../history/record-multi.ts';
+import type { MultiOp } from '../../../../core/client/api.ts';
+import { ErrorCode } from '../../../../core/model/error-code.ts';
+import { isAnswer, KeeperError } from '../../../../core/model/errors.ts';
+import type { BeforeImage } from '../../../../core/transfer/api.ts';
+import { findUndoObstacle, imageOrPlaceholder, isPlaceholder } from '../../../../app/service/history/image-of.ts';
+import type { OperationFacts } from '../../../../app/service/history/journal.ts';
+import { mayHaveWritten, whileRecorded } from '../../../../app/service/history/keep.ts';
+import { prepareTransaction, sendRecordedMulti } from '../../../../app/service/history/record-multi.ts';
 import type { Invocation } from '../invocation.ts';
 import { consent, type Weight } from './consent.ts';
 import { factsOf, remember } from './record.ts';

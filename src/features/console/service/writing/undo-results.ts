@@ -3,11 +3,11 @@
  * restored, followed by one with `deleted` and `left` for the znodes that the command had created.
  */
 
-import { topOf } from '../../../model/zpath.ts';
-import type { ItemAction, JobCounts } from '../../../transfer/api.ts';
-import type { UndoObserver } from '../../history/undo-job.ts';
-import type { UndoPlan } from '../../history/undo-plan.ts';
-import type { UndoOutcome } from '../../history/undo-rules.ts';
+import { topOf } from '../../../../core/model/zpath.ts';
+import type { ItemAction, JobCounts } from '../../../../core/transfer/api.ts';
+import type { UndoObserver } from '../../../../app/service/history/undo-job.ts';
+import type { UndoPlan } from '../../../../app/service/history/undo-plan.ts';
+import type { UndoOutcome } from '../../../../app/service/history/undo-rules.ts';
 import type { Fields } from '../ports.ts';
 
 export interface NotRestored {

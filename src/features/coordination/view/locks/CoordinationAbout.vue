@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The line under the title of Locks and of Services: where it comes from, what it cost, what was left out, and the way further. */
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { useCoordinationStore } from '../../stores/coordination.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { useFormat } from '../../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../../app/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../../../app/view/stores/connections.ts';
+import { useCoordinationStore } from '../store.ts';
 
 /** More paths than these are told by their number of requests alone. */
 const PLACES_SHOWN = 4;

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Sessions that wait for each other. A deadlock is only inferred, so this panel does not offer to break a lock. */
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { useText } from '../../i18n/use-text.ts';
-import type { Coordination, Finding, Participant } from '../../stores/coordination.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
-import DetailPart from '../view/DetailPart.vue';
-import SideDetail from '../view/SideDetail.vue';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { useText } from '../../../../app/view/i18n/use-text.ts';
+import type { Coordination, Finding, Participant } from '../store.ts';
+import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
+import Button from '../../../../app/view/components/base/Button.vue';
+import DetailPart from '../../../../app/view/components/patterns/DetailPart.vue';
+import SideDetail from '../../../../app/view/components/patterns/SideDetail.vue';
 import { lockName, machineOf, nameOf } from './lock-rows.ts';
 
 const { connectionId, finding, found, places } = defineProps<{

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** What is odd about locks or services, the worst first; each leads to what it is about. */
 import { ref } from 'vue';
-import { allowsDestructiveAdvice } from '../../../model/confidence.ts';
-import { useText } from '../../i18n/use-text.ts';
-import type { Finding } from '../../stores/coordination.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
-import FindingRow from '../view/FindingRow.vue';
+import { allowsDestructiveAdvice } from '../../../../core/model/confidence.ts';
+import { useText } from '../../../../app/view/i18n/use-text.ts';
+import type { Finding } from '../store.ts';
+import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
+import FindingRow from '../../../../app/view/components/patterns/FindingRow.vue';
 import { useFindingText } from './use-finding-text.ts';
 
 /** More at first would push the table off the screen. */

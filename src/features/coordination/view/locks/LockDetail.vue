@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** One lock beside the table: its queue as it is now, how it usually is, and what can be done, with what follows. */
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useOneLock, type Coordination } from '../../stores/coordination.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
-import { useLensesStore } from '../../stores/lenses.ts';
-import { useSessionsStore } from '../../stores/sessions.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
-import AllowWrites from '../connection/AllowWrites.vue';
-import { useNodeAccess } from '../node/use-node-access.ts';
-import ConfidenceBadge from '../view/ConfidenceBadge.vue';
-import DetailPart from '../view/DetailPart.vue';
-import SideDetail from '../view/SideDetail.vue';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { useFormat } from '../../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../../app/view/i18n/use-text.ts';
+import { useOneLock, type Coordination } from '../store.ts';
+import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
+import { useLensesStore } from '../../../lenses/view/store.ts';
+import { useSessionsStore } from '../../../sessions/view/store.ts';
+import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
+import Button from '../../../../app/view/components/base/Button.vue';
+import AllowWrites from '../../../../app/view/components/connection/AllowWrites.vue';
+import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
+import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
+import DetailPart from '../../../../app/view/components/patterns/DetailPart.vue';
+import SideDetail from '../../../../app/view/components/patterns/SideDetail.vue';
 import { groupOf, isBreakable, lockName, nameOf } from './lock-rows.ts';
 import QueueList from './QueueList.vue';
 

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** One lock as a line of people: who has it on top, then those who wait, in their order. */
 import { Lock } from '@lucide/vue';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import type { Coordination, Participant } from '../../stores/coordination.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
+import { useFormat } from '../../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../../app/view/i18n/use-text.ts';
+import type { Coordination, Participant } from '../store.ts';
 import { groupOf, nameOf } from './lock-rows.ts';
 
 const { lock, nowMs } = defineProps<{ lock: Coordination; nowMs: number; hasServers: boolean }>();

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Before everything below a path is gone through: which path, how many nodes that are, and how fast. */
 import { computed, ref, watch } from 'vue';
-import { readVisible } from '../../../model/visible-text.ts';
-import { pathProblem } from '../../../model/zpath.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useCoordinationStore } from '../../stores/coordination.ts';
-import Button from '../base/Button.vue';
-import Dialog from '../base/Dialog.vue';
-import TextField from '../base/TextField.vue';
+import { readVisible } from '../../../../core/model/visible-text.ts';
+import { pathProblem } from '../../../../core/model/zpath.ts';
+import { useText } from '../../../../app/view/i18n/use-text.ts';
+import { useCoordinationStore } from '../store.ts';
+import Button from '../../../../app/view/components/base/Button.vue';
+import Dialog from '../../../../app/view/components/base/Dialog.vue';
+import TextField from '../../../../app/view/components/base/TextField.vue';
 
 const ASK_AFTER_MS = 300;
 

@@ -1,8 +1,8 @@
 /** What the views of locks and services make of a report: names, groups, filters. Pure. */
 
-import { allowsDestructiveAdvice } from '../../../model/confidence.ts';
-import { isWithin, nodeName } from '../../../model/zpath.ts';
-import type { Coordination, CoordinationReport, Finding, Participant } from '../../stores/coordination.ts';
+import { allowsDestructiveAdvice } from '../../../../core/model/confidence.ts';
+import { isWithin, nodeName } from '../../../../core/model/zpath.ts';
+import type { Coordination, CoordinationReport, Finding, Participant } from '../store.ts';
 
 export type LockGroup = 'locks' | 'elections' | 'others';
 

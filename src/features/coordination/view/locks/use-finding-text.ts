@@ -1,9 +1,9 @@
 /** Findings about locks and services in words. */
 
-import { visible } from '../../../model/visible-text.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText, type TextParams } from '../../i18n/use-text.ts';
-import type { Finding } from '../../stores/coordination.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { useFormat } from '../../../../app/view/i18n/use-format.ts';
+import { useText, type TextParams } from '../../../../app/view/i18n/use-text.ts';
+import type { Finding } from '../store.ts';
 import { lockName } from './lock-rows.ts';
 
 export interface FindingWords {

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Names that stand for addresses, and sequences that hand out numbers. A row opens its node. */
 import { computed } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { nodeName, parentPath } from '../../../model/zpath.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import type { Coordination, Participant } from '../../stores/coordination.ts';
-import DataTable from '../view/DataTable.vue';
-import DetailPart from '../view/DetailPart.vue';
-import type { Column } from '../view/table-rows.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { nodeName, parentPath } from '../../../../core/model/zpath.ts';
+import { useFormat } from '../../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../../app/view/i18n/use-text.ts';
+import type { Coordination, Participant } from '../store.ts';
+import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
+import DetailPart from '../../../../app/view/components/patterns/DetailPart.vue';
+import type { Column } from '../../../../app/view/components/patterns/table-rows.ts';
 
 const { found } = defineProps<{ found: readonly Coordination[] }>();
 const emit = defineEmits<{ open: [path: string] }>();

@@ -1,25 +1,25 @@
 <script setup lang="ts">
 /** Registers an instance that does not do so itself. The node is shown before it is written. */
 import { computed, ref, shallowRef } from 'vue';
-import type { Failure } from '../../../contract/shapes.ts';
-import { readVisible, visible } from '../../../model/visible-text.ts';
-import { parentPath } from '../../../model/zpath.ts';
-import { usePathProblem } from '../../i18n/use-path-problem.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import type { Coordination } from '../../stores/coordination.ts';
-import { useNodeJobsStore } from '../../stores/node-jobs.ts';
-import { useToastsStore } from '../../stores/toasts.ts';
-import { useTreeStore } from '../../stores/tree.ts';
-import Button from '../base/Button.vue';
-import Checkbox from '../base/Checkbox.vue';
-import Dialog from '../base/Dialog.vue';
-import TextField from '../base/TextField.vue';
-import CreateNotes from '../node/CreateNotes.vue';
-import NewNodeAcl from '../node/NewNodeAcl.vue';
-import { useNewNodeAcl } from '../node/use-new-node-acl.ts';
-import { useNodeAccess } from '../node/use-node-access.ts';
-import DetailPart from '../view/DetailPart.vue';
+import type { Failure } from '../../../../app/contract/shapes.ts';
+import { readVisible, visible } from '../../../../core/model/visible-text.ts';
+import { parentPath } from '../../../../core/model/zpath.ts';
+import { usePathProblem } from '../../../../app/view/i18n/use-path-problem.ts';
+import { useText } from '../../../../app/view/i18n/use-text.ts';
+import { failureOf } from '../../../../app/view/stores/backend.ts';
+import type { Coordination } from '../store.ts';
+import { useNodeJobsStore } from '../../../../app/view/stores/node-jobs.ts';
+import { useToastsStore } from '../../../../app/view/stores/toasts.ts';
+import { useTreeStore } from '../../../../app/view/stores/tree.ts';
+import Button from '../../../../app/view/components/base/Button.vue';
+import Checkbox from '../../../../app/view/components/base/Checkbox.vue';
+import Dialog from '../../../../app/view/components/base/Dialog.vue';
+import TextField from '../../../../app/view/components/base/TextField.vue';
+import CreateNotes from '../../../../app/view/components/node/CreateNotes.vue';
+import NewNodeAcl from '../../../../app/view/components/node/NewNodeAcl.vue';
+import { useNewNodeAcl } from '../../../../app/view/components/node/use-new-node-acl.ts';
+import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
+import DetailPart from '../../../../app/view/components/patterns/DetailPart.vue';
 import { newInstance } from './new-instance.ts';
 
 const { connectionId, services, first } = defineProps<{

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 /** One instance of a service: whether it lives, what it says of itself, and taking it out. */
 import { computed, ref, watch } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import type { Coordination, Participant } from '../../stores/coordination.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
-import { useSessionsStore } from '../../stores/sessions.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
-import { useNodeAccess } from '../node/use-node-access.ts';
-import DetailPart from '../view/DetailPart.vue';
-import SideDetail from '../view/SideDetail.vue';
-import { isSecret } from '../../../values/secrets.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
+import { useFormat } from '../../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../../app/view/i18n/use-text.ts';
+import type { Coordination, Participant } from '../store.ts';
+import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
+import { useSessionsStore } from '../../../sessions/view/store.ts';
+import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
+import Button from '../../../../app/view/components/base/Button.vue';
+import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
+import DetailPart from '../../../../app/view/components/patterns/DetailPart.vue';
+import SideDetail from '../../../../app/view/components/patterns/SideDetail.vue';
+import { isSecret } from '../../../../core/values/secrets.ts';
 import { balancingOf, isConsumer, serviceName, stateOf } from './service-rows.ts';
 
 const { connectionId, service, instance } = defineProps<{

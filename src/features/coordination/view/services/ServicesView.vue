@@ -1,27 +1,27 @@
 <script setup lang="ts">
 /** Which services are offered, by which instances, and whether those live. */
 import { computed, ref } from 'vue';
-import { visible } from '../../../model/visible-text.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import { useCoordinationStore, whyNone, type Finding } from '../../stores/coordination.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
-import EmptyState from '../base/EmptyState.vue';
-import { whileOnScreen } from '../base/use-on-screen.ts';
-import { useSourceTime } from '../base/use-source-time.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { useFormat } from '../../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../../app/view/i18n/use-text.ts';
+import { useCoordinationStore, whyNone, type Finding } from '../store.ts';
+import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
+import Button from '../../../../app/view/components/base/Button.vue';
+import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
+import { whileOnScreen } from '../../../../app/view/components/base/use-on-screen.ts';
+import { useSourceTime } from '../../../../app/view/components/base/use-source-time.ts';
 import CoordinationAbout from '../locks/CoordinationAbout.vue';
 import FindingList from '../locks/FindingList.vue';
 import { findingsOf, matching } from '../locks/lock-rows.ts';
 import SearchDialog from '../locks/SearchDialog.vue';
-import { useNodeAccess } from '../node/use-node-access.ts';
-import TryButton from '../practice/TryButton.vue';
-import MissingSetting from '../sessions/MissingSetting.vue';
-import ConfidenceBadge from '../view/ConfidenceBadge.vue';
-import DataTable from '../view/DataTable.vue';
-import FilterField from '../view/FilterField.vue';
-import type { Column } from '../view/table-rows.ts';
-import ViewPage from '../view/ViewPage.vue';
+import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
+import TryButton from '../../../playground/view/TryButton.vue';
+import MissingSetting from '../../../sessions/view/MissingSetting.vue';
+import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
+import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
+import FilterField from '../../../../app/view/components/patterns/FilterField.vue';
+import type { Column } from '../../../../app/view/components/patterns/table-rows.ts';
+import ViewPage from '../../../../app/view/components/patterns/ViewPage.vue';
 import NamingTables from './NamingTables.vue';
 import RegisterDialog from './RegisterDialog.vue';
 import {

@@ -1,6 +1,6 @@
 /** The node that registers an instance by hand, as Curator (JsonInstanceSerializer) or Dubbo (ZookeeperRegistry) reads it. Pure. */
 
-import { joinPath, nodeName } from '../../../model/zpath.ts';
+import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
 
 export interface InstanceForm {
   readonly folder: string;

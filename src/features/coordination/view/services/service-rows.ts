@@ -1,7 +1,7 @@
 /** What the view of services makes of them: one row for each instance, and what each says. Pure. */
 
-import { nodeName } from '../../../model/zpath.ts';
-import type { Coordination, Participant } from '../../stores/coordination.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
+import type { Coordination, Participant } from '../store.ts';
 
 export interface InstanceRow {
   readonly service: Coordination;

@@ -1,10 +1,10 @@
 /** Checks the logs as FileTxnLog.FileTxnIterator reads them. It selects them by name, whatever they contain. */
 
-import { viewOf } from '../../base/bytes.ts';
-import type { Inspection } from '../../contract/data-dir.ts';
-import { logName } from '../../ensemble/log/file-names.ts';
-import { beginsAsLog, ENTRY_OVERHEAD_BYTES, LOG_HEADER_BYTES } from '../../ensemble/log/log-format.ts';
-import { formatId } from '../../model/zxid.ts';
+import { viewOf } from '../../../../core/base/bytes.ts';
+import type { Inspection } from '../../contract.ts';
+import { logName } from '../../../../server/log/file-names.ts';
+import { beginsAsLog, ENTRY_OVERHEAD_BYTES, LOG_HEADER_BYTES } from '../../../../server/log/log-format.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
 import type { LogIndex } from '../log/index-format.ts';
 import { readRange, type IndexedLog } from '../log/indexed-log.ts';
 import { ENTRY_LENGTH_OFFSET } from '../log/log-range.ts';

@@ -1,6 +1,6 @@
 /** Checks `myid` (QuorumPeerConfig.setupMyId) and the epoch files (QuorumPeer.loadDataBase). */
 
-import { epochOf } from '../../model/zxid.ts';
+import { epochOf } from '../../../../core/model/zxid.ts';
 import type { DataDir } from '../data-dir.ts';
 import { createProblem, type CheckContext, type CheckedProblem } from './problem.ts';
 

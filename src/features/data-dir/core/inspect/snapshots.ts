@@ -1,10 +1,10 @@
 /** Checks the snapshots as FileSnap.deserialize reads them: the newest first, until one is valid. */
 
-import type { Inspection } from '../../contract/data-dir.ts';
-import { endsAsSnapshot, SNAPSHOT_BYTES_MIN } from '../../ensemble/log/snapshot-format.ts';
-import { ZkDatabase } from '../../ensemble/tree/zk-database.ts';
-import type { SnapshotTarget } from '../../ensemble/txn/snapshot-content.ts';
-import { counterOf } from '../../model/zxid.ts';
+import type { Inspection } from '../../contract.ts';
+import { endsAsSnapshot, SNAPSHOT_BYTES_MIN } from '../../../../server/log/snapshot-format.ts';
+import { ZkDatabase } from '../../../../server/tree/zk-database.ts';
+import type { SnapshotTarget } from '../../../../server/txn/snapshot-content.ts';
+import { counterOf } from '../../../../core/model/zxid.ts';
 import { formatSnapshotName, type SnapshotFile } from '../catalog.ts';
 import { readRange } from '../log/indexed-log.ts';
 import { parseCompression, parseServerName } from '../server-names.ts';

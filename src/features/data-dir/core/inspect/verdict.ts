@@ -1,8 +1,8 @@
 /** Derives from the problems whether a server starts, how certain that is, and which remedies may be recommended. */
 
-import type { Inspection } from '../../contract/data-dir.ts';
-import { allowsDestructiveAdvice, type Confidence } from '../../model/confidence.ts';
-import type { FileProblemReason } from '../../model/file-problems.ts';
+import type { Inspection } from '../../contract.ts';
+import { allowsDestructiveAdvice, type Confidence } from '../../../../core/model/confidence.ts';
+import type { FileProblemReason } from '../file-problems.ts';
 import type { CheckContext, CheckedProblem } from './problem.ts';
 
 /** The data itself is damaged or missing. Other problems are solved by a setting, or by moving or editing a file. */

@@ -4,12 +4,12 @@
  * change that. The result is an inference, because the files do not show which side of a contradiction is the foreign one.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { entriesIn, LOG_HEADER_BYTES } from '../../ensemble/log/log-format.ts';
-import { ZkDatabase } from '../../ensemble/tree/zk-database.ts';
-import type { SuspectLog } from '../../model/suspect-logs.ts';
-import { epochOf } from '../../model/zxid.ts';
-import { throwIfCancelled } from '../../tasks/cancel.ts';
+import type { CancelSignal } from '../../../../core/base/signal.ts';
+import { entriesIn, LOG_HEADER_BYTES } from '../../../../server/log/log-format.ts';
+import { ZkDatabase } from '../../../../server/tree/zk-database.ts';
+import type { SuspectLog } from '../suspect-logs.ts';
+import { epochOf } from '../../../../core/model/zxid.ts';
+import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import type { DataFile } from '../ports.ts';
 import { readRange } from './indexed-log.ts';
 import type { RangedLog } from './overlaps.ts';

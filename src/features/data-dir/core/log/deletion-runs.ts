@@ -1,7 +1,7 @@
 /** Deletions as people made them: `deleteall` is thousands of transactions, and one deed. */
 
-import type { DeletionRun } from '../../contract/data-dir.ts';
-import { isWithin } from '../../model/zpath.ts';
+import type { DeletionRun } from '../../contract.ts';
+import { isWithin } from '../../../../core/model/zpath.ts';
 
 /** A longer pause begins another run. */
 const PAUSE_MS = 5_000;

@@ -1,9 +1,9 @@
 /** Makes the index of a log from its entries, one after the other. */
 
-import { CHANGE_KINDS, type ChangeKind } from '../../contract/data-dir.ts';
-import type { Damage, LogEntry } from '../../ensemble/log/log-format.ts';
-import type { TxnHeader } from '../../ensemble/txn/transaction.ts';
-import { Op } from '../../wire/operations.ts';
+import { CHANGE_KINDS, type ChangeKind } from '../../contract.ts';
+import type { Damage, LogEntry } from '../../../../server/log/log-format.ts';
+import type { TxnHeader } from '../../../../server/txn/transaction.ts';
+import { Op } from '../../../../core/wire/operations.ts';
 import { bloomOf, KeyRole, pathKey, sessionKey } from './bloom.ts';
 import { DeletionRuns } from './deletion-runs.ts';
 import type { LogBlock, LogIndex } from './index-format.ts';

@@ -1,9 +1,9 @@
 /** The index of one log as it is kept. It can always be made again: one of another version is not read. */
 
-import { adler32 } from '../../base/checksum.ts';
-import { WireError } from '../../model/errors.ts';
-import { bool, buffer, int, long, record, ustring, vector, type Codec, type Infer } from '../../wire/jute/codec.ts';
-import { decode, encode } from '../../wire/jute/encode.ts';
+import { adler32 } from '../../../../core/base/checksum.ts';
+import { WireError } from '../../../../core/model/errors.ts';
+import { bool, buffer, int, long, record, ustring, vector, type Codec, type Infer } from '../../../../core/wire/jute/codec.ts';
+import { decode, encode } from '../../../../core/wire/jute/encode.ts';
 
 const VERSION = 1;
 

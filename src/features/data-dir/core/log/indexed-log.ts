@@ -1,13 +1,13 @@
 /** One log, read block by block. Its index is made when it is first needed, and fixes where a growing log ends. */
 
-import { concatBytes, NO_BYTES } from '../../base/bytes.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import { entriesIn, type Damage } from '../../ensemble/log/log-format.ts';
-import { readLogFile } from '../../ensemble/log/log-reader.ts';
-import { StorageError } from '../../ensemble/log/storage-error.ts';
-import type { Transaction } from '../../ensemble/txn/transaction.ts';
-import { CancelledError, UsageError } from '../../model/errors.ts';
-import { throwIfCancelled } from '../../tasks/cancel.ts';
+import { concatBytes, NO_BYTES } from '../../../../core/base/bytes.ts';
+import type { CancelSignal } from '../../../../core/base/signal.ts';
+import { entriesIn, type Damage } from '../../../../server/log/log-format.ts';
+import { readLogFile } from '../../../../server/log/log-reader.ts';
+import { StorageError } from '../../../../server/log/storage-error.ts';
+import type { Transaction } from '../../../../server/txn/transaction.ts';
+import { CancelledError, UsageError } from '../../../../core/model/errors.ts';
+import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import type { DataFile } from '../ports.ts';
 import { IndexBuilder } from './index-builder.ts';
 import { decodeIndex, encodeIndex, type LogBlock, type LogIndex } from './index-format.ts';

@@ -1,10 +1,10 @@
 /** Finds the first and last transaction of a log with a few small reads, so that opening a directory indexes nothing. */
 
-import { viewOf } from '../../base/bytes.ts';
-import type { CancelSignal } from '../../base/signal.ts';
-import { entriesIn, ENTRY_OVERHEAD_BYTES, LOG_HEADER_BYTES } from '../../ensemble/log/log-format.ts';
-import { isAllZero } from '../../ensemble/log/log-tail.ts';
-import type { TxnHeader } from '../../ensemble/txn/transaction.ts';
+import { viewOf } from '../../../../core/base/bytes.ts';
+import type { CancelSignal } from '../../../../core/base/signal.ts';
+import { entriesIn, ENTRY_OVERHEAD_BYTES, LOG_HEADER_BYTES } from '../../../../server/log/log-format.ts';
+import { isAllZero } from '../../../../server/log/log-tail.ts';
+import type { TxnHeader } from '../../../../server/txn/transaction.ts';
 import type { DataFile } from '../ports.ts';
 import type { LogBlock } from './index-format.ts';
 import { readRange, type IndexedLog } from './indexed-log.ts';

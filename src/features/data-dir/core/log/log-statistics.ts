@@ -1,9 +1,9 @@
 /** What decides whether a server can replay a log, apart from its checksums. It is not stored in the index. */
 
-import type { LogEntry } from '../../ensemble/log/log-format.ts';
-import type { TxnBody } from '../../ensemble/txn/transaction.ts';
-import { formatId } from '../../model/zxid.ts';
-import { Op } from '../../wire/operations.ts';
+import type { LogEntry } from '../../../../server/log/log-format.ts';
+import type { TxnBody } from '../../../../server/txn/transaction.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
+import { Op } from '../../../../core/wire/operations.ts';
 import { partsOf } from './parts.ts';
 
 function countValueBytes(body: TxnBody): number {

@@ -3,10 +3,10 @@
  * always 0), so a foreign log shows only by having other transactions at the same zxids.
  */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import type { SkippedFile } from '../../contract/data-dir.ts';
-import { follows } from '../../ensemble/log/log-format.ts';
-import { counterOf } from '../../model/zxid.ts';
+import type { CancelSignal } from '../../../../core/base/signal.ts';
+import type { SkippedFile } from '../../contract.ts';
+import { follows } from '../../../../server/log/log-format.ts';
+import { counterOf } from '../../../../core/model/zxid.ts';
 import type { IndexedLog } from './indexed-log.ts';
 import { indexLogRange, type LogRange } from './log-range.ts';
 

@@ -1,8 +1,8 @@
 /** What a transaction did, node by node. */
 
-import type { ChangeKind } from '../../contract/data-dir.ts';
-import type { TxnBody } from '../../ensemble/txn/transaction.ts';
-import { Op } from '../../wire/operations.ts';
+import type { ChangeKind } from '../../contract.ts';
+import type { TxnBody } from '../../../../server/txn/transaction.ts';
+import { Op } from '../../../../core/wire/operations.ts';
 
 export interface TxnPart {
   readonly kind: ChangeKind;

@@ -1,12 +1,12 @@
 /** The check-up: runs every check that applies. A check that examined nothing, or only some servers, is unknown. */
 
-import type { CheckupPoint, HealthFinding } from '../../contract/monitoring.ts';
-import { CONFIDENCE_LEVELS, weakestConfidence, type Confidence } from '../../model/confidence.ts';
+import type { CheckupPoint, HealthFinding } from '../../contract.ts';
+import { CONFIDENCE_LEVELS, weakestConfidence, type Confidence } from '../../../../core/model/confidence.ts';
 import { valueOf } from '../metrics.ts';
 import { breachesOf, tagProduct, type Breach } from '../rules/breaches.ts';
 import { RULES, type RuleName, type Rules } from '../rules/rules.ts';
 import { figureOf } from '../sampler.ts';
-import { POINT_NAMES, type PointName } from '../words/points.ts';
+import { POINT_NAMES, type PointName } from '../messages/points.ts';
 import type { CheckResult, CheckupFacts, UnknownReason } from './facts.ts';
 import { releaseOrder } from './known-faults.ts';
 import { SETUP_CHECKS } from './setup-checks.ts';

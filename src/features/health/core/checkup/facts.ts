@@ -1,10 +1,10 @@
 /** The input of the check-up, and the result of one check. */
 
-import type { ServerStatus } from '../../contract/cluster.ts';
-import type { CheckupPoint, HealthFinding } from '../../contract/monitoring.ts';
-import type { Quota } from '../../contract/quotas.ts';
-import type { Acl } from '../../model/acl.ts';
-import type { EnsembleMember } from '../../model/server-names.ts';
+import type { ServerStatus } from '../../../../app/contract/cluster.ts';
+import type { CheckupPoint, HealthFinding } from '../../contract.ts';
+import type { Quota } from '../../../quotas/contract.ts';
+import type { Acl } from '../../../../core/model/acl.ts';
+import type { EnsembleMember } from '../../../../core/model/server-names.ts';
 import type { Evidence } from '../rules/breaches.ts';
 
 /** Of one server that serves. Null: it did not tell. */

@@ -1,14 +1,14 @@
 /** The checks of an ensemble's setup, which have no alarm rule. A check passes only if it examined all of its input. */
 
-import type { HealthFinding } from '../../contract/monitoring.ts';
-import { Perms } from '../../model/acl.ts';
+import type { HealthFinding } from '../../contract.ts';
+import { Perms } from '../../../../core/model/acl.ts';
 import { valueOf } from '../metrics.ts';
 import { findDivergence, findingOf } from '../rules/breaches.ts';
 import type { RuleName } from '../rules/rules.ts';
 import { figureOf } from '../sampler.ts';
 import { DAY, HOUR, MINUTE } from '../units.ts';
-import type { PointName } from '../words/points.ts';
-import { KEEPER_COMMANDS, WHITELIST } from '../words/wording.ts';
+import type { PointName } from '../messages/points.ts';
+import { KEEPER_COMMANDS, WHITELIST } from '../messages/wording.ts';
 import type { CheckResult, CheckupFacts, ServerDetails } from './facts.ts';
 import { knownFaults } from './known-faults.ts';
 

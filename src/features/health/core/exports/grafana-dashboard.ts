@@ -2,7 +2,7 @@
 
 import { METRIC_NAMES, METRICS } from '../metrics.ts';
 import { RULE_NAMES, RULES, type Rules } from '../rules/rules.ts';
-import { METRIC_WORDS } from '../words/metrics.ts';
+import { METRIC_WORDS } from '../messages/metrics.ts';
 import { queriesOf, type ExportTarget } from './prometheus-rules.ts';
 
 const UNITS = { count: 'short', ms: 'ms', bytes: 'decbytes', percent: 'percent' };

@@ -1,6 +1,6 @@
 /** What servers do not tell Prometheus themselves, in its text format 0.0.4. */
 
-import type { Alarm } from '../../contract/monitoring.ts';
+import type { Alarm } from '../../contract.ts';
 import { valueOf, type MetricName } from '../metrics.ts';
 import { pathFinding, type Evidence } from '../rules/breaches.ts';
 import type { Rules } from '../rules/rules.ts';

@@ -4,7 +4,7 @@ import { releaseOrder } from '../checkup/known-faults.ts';
 import type { MetricName } from '../metrics.ts';
 import { RULE_NAMES, RULES, WINDOW_MS, type RuleName, type Rules } from '../rules/rules.ts';
 import { MINUTE, SECOND, type Unit } from '../units.ts';
-import { fillIn, type FindingCode, type FindingText } from '../words/wording.ts';
+import { fillIn, type FindingCode, type FindingText } from '../messages/wording.ts';
 
 export interface ExportTarget {
   /** Of the servers, as in `3.8`. */

@@ -1,6 +1,6 @@
 /** A span of figures as a table: one row for each moment and server. */
 
-import type { HealthSpan } from '../../contract/monitoring.ts';
+import type { HealthSpan } from '../../contract.ts';
 import { METRIC_NAMES, METRICS, type MetricName } from '../metrics.ts';
 
 type TimeText = (atMs: number) => string;

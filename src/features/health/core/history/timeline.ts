@@ -1,6 +1,6 @@
 /** What is remembered of one ensemble: every sample for a day, one for five minutes after that, and events. Bounded. */
 
-import type { HealthEvent, HealthSpan } from '../../contract/monitoring.ts';
+import type { HealthEvent, HealthSpan } from '../../contract.ts';
 import { METRIC_NAMES, METRICS, rounded, type Sample } from '../metrics.ts';
 import { DAY, MINUTE } from '../units.ts';
 

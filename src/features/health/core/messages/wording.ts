@@ -1,8 +1,8 @@
 /** Findings as sentences, for the window, the terminal and those who are sent alarms; and where each leads. */
 
-import type { Checkup, CheckupPoint, HealthFinding } from '../../contract/monitoring.ts';
-import { formatConfidenceLabel, type Confidence } from '../../model/confidence.ts';
-import { oneLine, visible } from '../../model/visible-text.ts';
+import type { Checkup, CheckupPoint, HealthFinding } from '../../contract.ts';
+import { formatConfidenceLabel, type Confidence } from '../../../../core/model/confidence.ts';
+import { oneLine, visible } from '../../../../core/model/visible-text.ts';
 import { formatValue, type Unit } from '../units.ts';
 import { FINDINGS } from './findings.ts';
 import { KEEPER_FINDINGS } from './keeper-findings.ts';

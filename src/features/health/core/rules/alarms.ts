@@ -3,7 +3,7 @@
  * cannot be seen just now is not called over; a symptom is not told beside its cause.
  */
 
-import type { Alarm, AlarmNews } from '../../contract/monitoring.ts';
+import type { Alarm, AlarmNews } from '../../contract.ts';
 import { MINUTE, SECOND } from '../units.ts';
 import { breachesOf, isHidden, isUnmeasured, type Breach, type Evidence } from './breaches.ts';
 import { RULES, type RuleRow, type Rules } from './rules.ts';

@@ -1,12 +1,12 @@
 /** Which rules are broken at one moment. How long they have been is the matter of alarms.ts. */
 
-import type { ClusterStatus, ServerStatus } from '../../contract/cluster.ts';
-import type { HealthFinding } from '../../contract/monitoring.ts';
-import { formatId } from '../../model/zxid.ts';
+import type { ClusterStatus, ServerStatus } from '../../../../app/contract/cluster.ts';
+import type { HealthFinding } from '../../contract.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
 import { isLeaderless } from '../ensemble-status.ts';
 import { METRICS, valueOf, type Sample } from '../metrics.ts';
 import type { Reading } from '../sampler.ts';
-import type { FindingCode } from '../words/wording.ts';
+import type { FindingCode } from '../messages/wording.ts';
 import { compareNodeCounts } from './divergence.ts';
 import {
   RULE_NAMES,

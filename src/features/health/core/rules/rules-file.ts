@@ -1,12 +1,12 @@
 /** Rules as text, one a line (docs/alarm-rules.md). What a file does not name stays as it is by default. */
 
-import { decodeTextFile, findGarbledLines } from '../../base/text-file.ts';
-import { parseFilter } from '../../filter/parse-filter.ts';
-import { EXPECTED } from '../../filter/problem.ts';
-import { pathProblem } from '../../model/zpath.ts';
+import { decodeTextFile, findGarbledLines } from '../../../../core/base/text-file.ts';
+import { parseFilter } from '../../../../core/filter/parse-filter.ts';
+import { EXPECTED } from '../../../../core/filter/problem.ts';
+import { pathProblem } from '../../../../core/model/zpath.ts';
 import { MINUTE, readValue, writeValue, type Unit } from '../units.ts';
 import { formatWebhook, isWebhookUrl, parseWebhook } from '../webhooks/webhook.ts';
-import { PROBLEMS } from '../words/problems.ts';
+import { PROBLEMS } from '../messages/problems.ts';
 import {
   DEFAULT_RULES,
   RULE_NAMES,

@@ -1,6 +1,6 @@
 /** The rules that hold without any set-up, and what a person may make of them. */
 
-import type { Filter } from '../../filter/filter.ts';
+import type { Filter } from '../../../../core/filter/filter.ts';
 import type { MetricName } from '../metrics.ts';
 import { MINUTE, SECOND, type Unit } from '../units.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the rules that cannot fire, so that "no alarm" is not mistaken for "no problem". */
 
-import type { ServerStatus } from '../../contract/cluster.ts';
+import type { ServerStatus } from '../../../../app/contract/cluster.ts';
 import { valueOf, type MetricName } from '../metrics.ts';
 import { figureOf } from '../sampler.ts';
 import type { Evidence } from './breaches.ts';

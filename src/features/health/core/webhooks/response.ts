@@ -1,6 +1,6 @@
 /** Decides whether a webhook accepted an alert. Several chat services reject one with status 200. */
 
-import { oneLine } from '../../model/visible-text.ts';
+import { oneLine } from '../../../../core/model/visible-text.ts';
 import { getWebhookHost, type Webhook, type WebhookFormat } from './webhook.ts';
 
 export interface WebhookResponse {

@@ -1,9 +1,9 @@
 /** Marks in words: a sentence for each, and a label for the drawing. It says nothing that is not in the events. */
 
-import type { Change, LabEvent, LabEventOf } from '../../model/server-events.ts';
-import { counterOf, epochOf } from '../../model/zxid.ts';
-import { isTurn } from '../lanes/kept-events.ts';
-import type { Mark } from '../lanes/marks.ts';
+import type { Change, LabEvent, LabEventOf } from '../../../../core/model/server-events.ts';
+import { counterOf, epochOf } from '../../../../core/model/zxid.ts';
+import { isTurn } from '../timeline/kept-events.ts';
+import type { Mark } from '../timeline/marks.ts';
 import type { LaneWords } from './en.ts';
 
 type Params = Readonly<Record<string, unknown>>;

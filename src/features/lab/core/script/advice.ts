@@ -1,6 +1,6 @@
 /** What to tell of a line that fits no form: the line that was probably meant, or else the nearest forms. */
 
-import type { CommandWord } from '../../model/command-words.ts';
+import type { CommandWord } from '../../../../core/model/command-words.ts';
 import { guestOf, type Step } from './forms.ts';
 import { matchStep, PATTERNS, VERBS, type Place } from './match.ts';
 

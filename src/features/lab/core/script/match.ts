@@ -1,6 +1,6 @@
 /** The words of one line against the forms. */
 
-import type { CommandWord } from '../../model/command-words.ts';
+import type { CommandWord } from '../../../../core/model/command-words.ts';
 import { FORMS, ROLE_WORDS, SERVER_OF, type FormName, type Step } from './forms.ts';
 
 export type Word = Pick<CommandWord, 'text' | 'plain'>;

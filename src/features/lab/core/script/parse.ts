@@ -1,9 +1,9 @@
 /** The text of a script into steps. Must hold: what can be known to be wrong is refused before anything runs, by its line. */
 
-import { decodeTextFile, findGarbledLines } from '../../base/text-file.ts';
-import { splitCommands, type CommandWord } from '../../model/command-words.ts';
-import { UsageError } from '../../model/errors.ts';
-import { isWindowsPath, toFileName } from '../../model/windows-words.ts';
+import { decodeTextFile, findGarbledLines } from '../../../../core/base/text-file.ts';
+import { splitCommands, type CommandWord } from '../../../../core/model/command-words.ts';
+import { UsageError } from '../../../../core/model/errors.ts';
+import { isWindowsPath, toFileName } from '../../../../core/model/windows-words.ts';
 import { advice, meantStep } from './advice.ts';
 import { HEAD_FORMS, type Step } from './forms.ts';
 import { matchStep, type Place } from './match.ts';

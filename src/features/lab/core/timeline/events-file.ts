@@ -4,9 +4,9 @@
  */
 
 import * as v from 'valibot';
-import { decodeTextFile } from '../../base/text-file.ts';
-import { UsageError } from '../../model/errors.ts';
-import { EVENTS_VERSION, type LabEvent } from '../../model/server-events.ts';
+import { decodeTextFile } from '../../../../core/base/text-file.ts';
+import { UsageError } from '../../../../core/model/errors.ts';
+import { EVENTS_VERSION, type LabEvent } from '../../../../core/model/server-events.ts';
 import { inOrder } from './kept-events.ts';
 
 export const EVENTS_FILE_BYTES_MAX = 32 * 1024 * 1024;

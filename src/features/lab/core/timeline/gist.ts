@@ -1,6 +1,6 @@
 /** The few marks that answer what a person asks first: what was done last, and what came of it. */
 
-import type { Change, LabEvent } from '../../model/server-events.ts';
+import type { Change, LabEvent } from '../../../../core/model/server-events.ts';
 import type { WalkthroughStep } from '../walkthroughs/walkthrough.ts';
 import type { Mark } from './marks.ts';
 

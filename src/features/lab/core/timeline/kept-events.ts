@@ -1,6 +1,6 @@
 /** Which events are kept when there are too many. */
 
-import type { LabEvent } from '../../model/server-events.ts';
+import type { LabEvent } from '../../../../core/model/server-events.ts';
 
 export const EVENTS_KEPT = 20_000;
 export const TURNS_KEPT = 2_000;

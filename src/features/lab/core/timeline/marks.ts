@@ -1,6 +1,6 @@
 /** Events as marks on lanes. Must hold: an arrow reaches another server only if that server said that it got the packet. */
 
-import type { LabEvent, LabEventOf } from '../../model/server-events.ts';
+import type { LabEvent, LabEventOf } from '../../../../core/model/server-events.ts';
 import { inOrder } from './kept-events.ts';
 
 /** The lane of all clients that have no name. Those of servers are their numbers. */

@@ -1,6 +1,6 @@
 /** What the servers were at a moment, by the events up to it. Of a server without such events nothing is said. */
 
-import type { LabEvent, MemberRole } from '../../model/server-events.ts';
+import type { LabEvent, MemberRole } from '../../../../core/model/server-events.ts';
 
 export interface PastServer {
   readonly id: number;

@@ -1,10 +1,10 @@
 /** The steps that bring clients and programs onto the stage, and the requests of clients. */
 
-import type { StageServer } from '../../../contract/stage.ts';
-import { ZooError } from '../../../model/errors.ts';
-import { formatId } from '../../../model/zxid.ts';
-import { withTimeout } from '../../../tasks/cancel.ts';
-import { localConnectString } from '../../local-ensemble/first-write.ts';
+import type { StageServer } from '../../contract.ts';
+import { ZooError } from '../../../../core/model/errors.ts';
+import { formatId } from '../../../../core/model/zxid.ts';
+import { withTimeout } from '../../../../core/tasks/cancel.ts';
+import { localConnectString } from '../../../local-ensemble/service/first-write.ts';
 import { StageClient } from '../stage-client.ts';
 import { stepFailed, WITHIN_MS, type Actor, type Stage } from '../stage.ts';
 import { Transcript } from '../transcript.ts';

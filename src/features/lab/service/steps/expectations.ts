@@ -1,10 +1,10 @@
 /** The steps that begin with `expect`: each waits for what it says, and fails with what is so instead. */
 
-import type { ZooKeeper } from '../../../client/api.ts';
-import type { Step } from '../../../lab/script/forms.ts';
-import { reachesQuorum } from '../../../lab/standing.ts';
-import { ConnectionLostError } from '../../../model/errors.ts';
-import { pause, withTimeout } from '../../../tasks/cancel.ts';
+import type { ZooKeeper } from '../../../../core/client/api.ts';
+import type { Step } from '../../core/script/forms.ts';
+import { reachesQuorum } from '../../core/standing.ts';
+import { ConnectionLostError } from '../../../../core/model/errors.ts';
+import { pause, withTimeout } from '../../../../core/tasks/cancel.ts';
 import { unlessMissing, valueText } from '../stage-client.ts';
 import { stepFailed, WITHIN_MS, type Actor } from '../stage.ts';
 import type { Said } from '../transcript.ts';

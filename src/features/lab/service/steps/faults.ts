@@ -1,6 +1,6 @@
 /** The steps that break and mend: processes, lines, and who belongs to the ensemble. */
 
-import type { Step } from '../../../lab/script/forms.ts';
+import type { Step } from '../../core/script/forms.ts';
 import { WHOLE } from '../lines.ts';
 import type { LineFault } from '../stage-ports.ts';
 import { stepFailed, type Stage } from '../stage.ts';

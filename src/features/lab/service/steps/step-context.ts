@@ -1,7 +1,7 @@
 /** What every step of a script is run with. */
 
-import type { CancelSignal } from '../../../base/signal.ts';
-import type { Step } from '../../../lab/script/forms.ts';
+import type { CancelSignal } from '../../../../core/base/signal.ts';
+import type { Step } from '../../core/script/forms.ts';
 import { stepFailed, type Actor, type Stage } from '../stage.ts';
 
 export interface StepContext {

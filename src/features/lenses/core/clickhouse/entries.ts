@@ -1,7 +1,7 @@
 /** ClickHouse's text values: ReplicatedMergeTreeLogEntry, ReplicatedMergeTreeMutationEntry, ReplicatedMergeTreeAddress and DDLLogEntry. */
 
-import { decodedName } from '../../model/zpath.ts';
-import { HIDDEN } from '../../values/secrets.ts';
+import { decodedName } from '../../../../core/model/zpath.ts';
+import { HIDDEN } from '../../../../core/values/secrets.ts';
 import { shortened } from '../kit/fields.ts';
 
 /** What follows `name: ` in its line, unescaped; empty where there is no such line. */

@@ -1,6 +1,6 @@
 /** Finds the problems of ClickHouse's replicated tables and ON CLUSTER queries. */
 
-import type { LensFinding } from '../../contract/lenses.ts';
+import type { LensFinding } from '../../contract.ts';
 import { DAY_MS, MINUTE_MS, say, some, span, type Facts } from '../kit/phrases.ts';
 import { findingsBy } from '../kit/report.ts';
 import { RESTART_GRACE_MS } from '../kit/restarts.ts';

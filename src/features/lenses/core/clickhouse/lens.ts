@@ -1,7 +1,7 @@
 /** ClickHouse's replicated tables: replicas, their lag, mutations, and ON CLUSTER queries. */
 
-import type { Cell, CopyState, LensTable } from '../../contract/lenses.ts';
-import { nodeName } from '../../model/zpath.ts';
+import type { Cell, CopyState, LensTable } from '../../contract.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
 import { countOf, type Lens } from '../kit/lens.ts';
 import { say } from '../kit/phrases.ts';
 import { answerTo, namesOr, tableOf, toned } from '../kit/report.ts';

@@ -1,6 +1,6 @@
 /** Reads one replica of a table, and measures how far behind it is. */
 
-import { nodeName } from '../../model/zpath.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
 import { asNumber } from '../kit/fields.ts';
 import { DAY_MS, MINUTE_MS } from '../kit/phrases.ts';
 import type { Seen } from '../kit/reader.ts';

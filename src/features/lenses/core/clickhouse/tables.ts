@@ -1,6 +1,6 @@
 /** Finds replicated tables by their shape, since their paths are free, and reads them (StorageReplicatedMergeTree). */
 
-import { joinPath, splitSequence } from '../../model/zpath.ts';
+import { joinPath, splitSequence } from '../../../../core/model/zpath.ts';
 import { countOf } from '../kit/lens.ts';
 import type { Tree, ZNode } from '../kit/tree.ts';
 import { lineOf } from './entries.ts';

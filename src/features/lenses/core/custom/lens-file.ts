@@ -2,10 +2,10 @@
 
 import { parse, printParseErrorCode, type ParseError } from 'jsonc-parser';
 import * as v from 'valibot';
-import { conditionsOf } from '../../filter/filter.ts';
-import { parseJsonPath } from '../../filter/json-path.ts';
-import { parseFilter } from '../../filter/parse-filter.ts';
-import { glob } from '../../filter/text-pattern.ts';
+import { conditionsOf } from '../../../../core/filter/filter.ts';
+import { parseJsonPath } from '../../../../core/filter/json-path.ts';
+import { parseFilter } from '../../../../core/filter/parse-filter.ts';
+import { glob } from '../../../../core/filter/text-pattern.ts';
 import { captureOf, isLiteral, partsOf } from '../kit/patterns.ts';
 import type { Words } from '../kit/phrases.ts';
 

@@ -1,12 +1,12 @@
 /** Makes a lens of what its file says. */
 
-import type { LensAnswer, LensColumn, LensFinding, LensTable } from '../../contract/lenses.ts';
-import { fieldsAt, fieldText, parseJson, parseJsonPath } from '../../filter/json-path.ts';
-import { verdictOn } from '../../filter/matcher.ts';
-import { joinPath } from '../../model/zpath.ts';
-import { UNPACKED_AMONG_MANY_BYTES_MAX } from '../../values/open-value.ts';
-import { HIDDEN } from '../../values/secrets.ts';
-import { valueText } from '../../values/value-text.ts';
+import type { LensAnswer, LensColumn, LensFinding, LensTable } from '../../contract.ts';
+import { fieldsAt, fieldText, parseJson, parseJsonPath } from '../../../../core/filter/json-path.ts';
+import { verdictOn } from '../../../../core/filter/matcher.ts';
+import { joinPath } from '../../../../core/model/zpath.ts';
+import { UNPACKED_AMONG_MANY_BYTES_MAX } from '../../../../core/values/open-value.ts';
+import { HIDDEN } from '../../../../core/values/secrets.ts';
+import { valueText } from '../../../../core/values/value-text.ts';
 import { shown } from '../kit/fields.ts';
 import { countOf, type Lens, type NodeKind } from '../kit/lens.ts';
 import { expand, matchPath, partsOf, type Captures } from '../kit/patterns.ts';

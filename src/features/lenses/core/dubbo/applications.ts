@@ -1,6 +1,6 @@
 /** Reads Dubbo 3's application-level registration: mappings, instances, and the metadata that says what they export. */
 
-import { nodeName, parentPath } from '../../model/zpath.ts';
+import { nodeName, parentPath } from '../../../../core/model/zpath.ts';
 import { asList, asObject, asText, commaList, parseAny, parseObject, type Json } from '../kit/fields.ts';
 import type { Tree } from '../kit/tree.ts';
 import { paramOf, type Offer, type Url } from './url.ts';

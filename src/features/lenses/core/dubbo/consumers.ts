@@ -1,6 +1,6 @@
 /** Decides whether each consumer of an interface finds a provider. Pure. */
 
-import type { Confidence } from '../../model/confidence.ts';
+import type { Confidence } from '../../../../core/model/confidence.ts';
 import { accepts, usesInstances, type Offer, type Url } from './url.ts';
 
 export interface Offers {

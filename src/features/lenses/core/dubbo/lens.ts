@@ -1,8 +1,8 @@
 /** The lens for Dubbo's registry: the providers and consumers of each interface, and consumers without a provider. */
 
-import type { Cell, LensFinding, LensTable, Phrase } from '../../contract/lenses.ts';
-import { weakestConfidence } from '../../model/confidence.ts';
-import { decodedName, nodeName } from '../../model/zpath.ts';
+import type { Cell, LensFinding, LensTable, Phrase } from '../../contract.ts';
+import { weakestConfidence } from '../../../../core/model/confidence.ts';
+import { decodedName, nodeName } from '../../../../core/model/zpath.ts';
 import { fieldsOf } from '../kit/fields.ts';
 import type { Lens } from '../kit/lens.ts';
 import { counted, say, some, span } from '../kit/phrases.ts';

@@ -1,6 +1,6 @@
 /** The URLs that Dubbo stores as znode names, and the rules by which a consumer accepts a provider. */
 
-import { decodedName } from '../../model/zpath.ts';
+import { decodedName } from '../../../../core/model/zpath.ts';
 import { commaList } from '../kit/fields.ts';
 
 export interface Url {

@@ -1,9 +1,9 @@
 /** Reads elections of Hadoop's ActiveStandbyElector, which HDFS and YARN share. */
 
-import type { LensFinding, Phrase } from '../../contract/lenses.ts';
-import { inSequence } from '../../model/zpath.ts';
-import { plainText } from '../../values/charsets/unicode.ts';
-import { protobufFields } from '../../values/readers/protobuf.ts';
+import type { LensFinding, Phrase } from '../../contract.ts';
+import { inSequence } from '../../../../core/model/zpath.ts';
+import { plainText } from '../../../../core/values/charsets/unicode.ts';
+import { protobufFields } from '../../../../core/values/readers/protobuf.ts';
 import type { Fields } from '../kit/fields.ts';
 import type { Reading } from '../kit/lens.ts';
 import { say, some, span, type Facts } from '../kit/phrases.ts';

@@ -1,6 +1,6 @@
 /** HDFS with automatic failover: which NameNode is active in each nameservice (ZKFailoverController, HAZKInfo.proto). */
 
-import { nodeName } from '../../model/zpath.ts';
+import { nodeName } from '../../../../core/model/zpath.ts';
 import type { Lens } from '../kit/lens.ts';
 import { counted } from '../kit/phrases.ts';
 import {

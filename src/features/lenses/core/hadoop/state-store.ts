@@ -1,6 +1,6 @@
 /** Reads YARN's ZKRMStateStore. Only names and stats are read, because the values contain tokens and keys. */
 
-import type { Confidence } from '../../model/confidence.ts';
+import type { Confidence } from '../../../../core/model/confidence.ts';
 import { MINUTE_MS } from '../kit/phrases.ts';
 import { byName } from '../kit/reader.ts';
 import { isRecent } from '../kit/restarts.ts';

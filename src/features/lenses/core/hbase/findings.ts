@@ -1,7 +1,7 @@
 /** Derives the findings of the HBase lens. Nothing is concluded from a znode that could not be read. */
 
-import type { LensFinding } from '../../contract/lenses.ts';
-import { joinPath } from '../../model/zpath.ts';
+import type { LensFinding } from '../../contract.ts';
+import { joinPath } from '../../../../core/model/zpath.ts';
 import { MINUTE_MS, span } from '../kit/phrases.ts';
 import { findingsBy, type Subject } from '../kit/report.ts';
 import { isRecent } from '../kit/restarts.ts';

@@ -1,6 +1,6 @@
 /** HBase: its masters and region servers, the location of hbase:meta, its switches, and replication. */
 
-import type { LensAnswer, Phrase } from '../../contract/lenses.ts';
+import type { LensAnswer, Phrase } from '../../contract.ts';
 import type { Fields } from '../kit/fields.ts';
 import { countOf, type Lens } from '../kit/lens.ts';
 import { counted, say } from '../kit/phrases.ts';

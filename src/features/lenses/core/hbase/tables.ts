@@ -1,6 +1,6 @@
 /** Builds the tables of the HBase lens. */
 
-import type { Cell, LensTable } from '../../contract/lenses.ts';
+import type { Cell, LensTable } from '../../contract.ts';
 import { say } from '../kit/phrases.ts';
 import { tableOf, toned } from '../kit/report.ts';
 import { isUnregistered, META, type Cluster } from './cluster.ts';

@@ -1,7 +1,7 @@
 /** Decodes the values of HBase's znodes: protobuf messages behind the prefix of ZKMetadata and the magic `PBUF`. */
 
-import { plainText } from '../../values/charsets/unicode.ts';
-import { behindPbuf, protobufFields, type ProtobufField } from '../../values/readers/protobuf.ts';
+import { plainText } from '../../../../core/values/charsets/unicode.ts';
+import { behindPbuf, protobufFields, type ProtobufField } from '../../../../core/values/readers/protobuf.ts';
 import { shown } from '../kit/fields.ts';
 
 type Message = readonly ProtobufField[];

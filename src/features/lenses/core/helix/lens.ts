@@ -1,7 +1,7 @@
 /** The lens for Apache Helix, on which Pinot runs: the controller, the instances, and the state of each partition. */
 
-import type { Cell, LensFinding, LensTable, Phrase } from '../../contract/lenses.ts';
-import { parentPath } from '../../model/zpath.ts';
+import type { Cell, LensFinding, LensTable, Phrase } from '../../contract.ts';
+import { parentPath } from '../../../../core/model/zpath.ts';
 import { fieldsOf, parseObject, shown } from '../kit/fields.ts';
 import { countOf, type Lens } from '../kit/lens.ts';
 import { counted, say, span, type Facts } from '../kit/phrases.ts';

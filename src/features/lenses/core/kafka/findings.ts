@@ -1,6 +1,6 @@
 /** Finds the problems of a Kafka cluster, and tells them from the side effects of a rolling restart. */
 
-import type { LensFinding } from '../../contract/lenses.ts';
+import type { LensFinding } from '../../contract.ts';
 import { MINUTE_MS, say, some, span, type Facts } from '../kit/phrases.ts';
 import { findingsBy, grouped, limitConfidence, NONE } from '../kit/report.ts';
 import { ELECTION_GRACE_MS, isRecent, RESTART_GRACE_MS } from '../kit/restarts.ts';

@@ -1,7 +1,7 @@
 /** Kafka with ZooKeeper: brokers, the controller, partitions and their replicas. */
 
-import type { Cell, CopyState, LensAnswer, LensTable, Phrase } from '../../contract/lenses.ts';
-import { HIDDEN } from '../../values/secrets.ts';
+import type { Cell, CopyState, LensAnswer, LensTable, Phrase } from '../../contract.ts';
+import { HIDDEN } from '../../../../core/values/secrets.ts';
 import { asNumber, asText, fieldsOf, shown } from '../kit/fields.ts';
 import { countOf, type Lens } from '../kit/lens.ts';
 import { counted, say, span } from '../kit/phrases.ts';

@@ -1,6 +1,6 @@
 /** Reads values that people may have edited by hand: whatever stands there, nothing throws. */
 
-import { HIDDEN, isSecret, withoutSecrets } from '../../values/secrets.ts';
+import { HIDDEN, isSecret, withoutSecrets } from '../../../../core/values/secrets.ts';
 
 export type Fields = [name: string, value: string][];
 export type Json = Readonly<Record<string, unknown>>;

@@ -1,6 +1,6 @@
 /** What a lens is: how to recognise a product, what each of its nodes means, and what is odd in it. See docs/writing-a-lens.md. */
 
-import type { LensAnswer, LensFinding, LensTable, Phrase } from '../../contract/lenses.ts';
+import type { LensAnswer, LensFinding, LensTable, Phrase } from '../../contract.ts';
 import type { Fields } from './fields.ts';
 import type { Words } from './phrases.ts';
 import type { Tree, ZNode } from './tree.ts';

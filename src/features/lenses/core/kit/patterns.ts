@@ -3,8 +3,8 @@
  * remembers it. One part may be `**`, any number of names.
  */
 
-import { glob } from '../../filter/text-pattern.ts';
-import { joinPath } from '../../model/zpath.ts';
+import { glob } from '../../../../core/filter/text-pattern.ts';
+import { joinPath } from '../../../../core/model/zpath.ts';
 import type { Tree } from './tree.ts';
 
 export type Captures = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 /** Fills the sentences and commands of lenses. Must hold: what is filled in is never read as a template, nor as shell or SQL. */
 
-import type { Phrase } from '../../contract/lenses.ts';
+import type { Phrase } from '../../contract.ts';
 
 /** `{name}` stands for a fact. `one | several` is chosen by the fact `n`. */
 export type Words = readonly [en: string, zh: string];

@@ -1,13 +1,13 @@
 /** Reads nodes for lenses within a bound, and remembers what it could not. Must hold: `null` is "not there", `undefined` "not known". */
 
-import type { CancelSignal } from '../../base/signal.ts';
-import { decodeUtf8 } from '../../base/text.ts';
-import { isAnswer } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
-import { pathFault } from '../../model/zpath.ts';
-import { throwIfCancelled } from '../../tasks/cancel.ts';
-import { plainText } from '../../values/charsets/unicode.ts';
-import { openValue } from '../../values/open-value.ts';
+import type { CancelSignal } from '../../../../core/base/signal.ts';
+import { decodeUtf8 } from '../../../../core/base/text.ts';
+import { isAnswer } from '../../../../core/model/errors.ts';
+import type { Stat } from '../../../../core/model/stat.ts';
+import { pathFault } from '../../../../core/model/zpath.ts';
+import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
+import { plainText } from '../../../../core/values/charsets/unicode.ts';
+import { openValue } from '../../../../core/values/open-value.ts';
 
 /** Null: not there. Undefined: not known, since it may not be read, lies beyond the bound, or is left out of the source. */
 export type Seen<T> = T | null | undefined;

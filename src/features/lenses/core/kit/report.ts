@@ -1,7 +1,7 @@
 /** Makes the parts of a report from a lens's texts and what it has read. */
 
-import type { Cell, LensAnswer, LensColumn, LensFinding, LensTable, Phrase } from '../../contract/lenses.ts';
-import { allowsDestructiveAdvice, weakestConfidence, type Confidence } from '../../model/confidence.ts';
+import type { Cell, LensAnswer, LensColumn, LensFinding, LensTable, Phrase } from '../../contract.ts';
+import { allowsDestructiveAdvice, weakestConfidence, type Confidence } from '../../../../core/model/confidence.ts';
 import type { Fields } from './fields.ts';
 import { commandOf, say, some, type Facts, type Words } from './phrases.ts';
 

@@ -1,6 +1,6 @@
 /** Removes the steps of a finding that do not apply to the situation at hand. */
 
-import type { LensFinding } from '../../contract/lenses.ts';
+import type { LensFinding } from '../../contract.ts';
 
 /** Keeps the findings' destructive steps only if their precondition holds, such as a live replica to promote. */
 export function keepDestructiveStepsIf(precondition: boolean, findings: LensFinding[]): LensFinding[] {

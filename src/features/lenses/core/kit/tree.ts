@@ -1,8 +1,8 @@
 /** The subtree of one product as its lens reads it. Paths are relative to its root, unless they begin with a slash. */
 
-import type { Stat } from '../../model/stat.ts';
-import { joinPath, nodeName } from '../../model/zpath.ts';
-import { mapPooled } from '../../tasks/pool.ts';
+import type { Stat } from '../../../../core/model/stat.ts';
+import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
+import { mapPooled } from '../../../../core/tasks/pool.ts';
 import { parseObject, type Json } from './fields.ts';
 import type { Reader, Seen } from './reader.ts';
 

@@ -1,6 +1,6 @@
 /** Reads the znodes of a Patroni cluster (`patroni/dcs/__init__.py`). */
 
-import { joinPath, nodeName, parentPath } from '../../model/zpath.ts';
+import { joinPath, nodeName, parentPath } from '../../../../core/model/zpath.ts';
 import { asList, asNumber, asObject, asText, commaList, parseAny, type Json } from '../kit/fields.ts';
 import type { Seen } from '../kit/reader.ts';
 import type { JsonZNode, Tree, ZNode } from '../kit/tree.ts';

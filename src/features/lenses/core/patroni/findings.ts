@@ -1,6 +1,6 @@
 /** Finds the problems of a Patroni cluster. A state that a restart or a switchover explains is only a note. */
 
-import type { LensFinding } from '../../contract/lenses.ts';
+import type { LensFinding } from '../../contract.ts';
 import { asText } from '../kit/fields.ts';
 import { joined, say, size, span, type Facts } from '../kit/phrases.ts';
 import { findingsBy, type Subject } from '../kit/report.ts';

@@ -1,6 +1,6 @@
 /** Patroni's PostgreSQL clusters: the leader, replication lag, and why no replica is promoted. */
 
-import type { LensAnswer, LensTable } from '../../contract/lenses.ts';
+import type { LensAnswer, LensTable } from '../../contract.ts';
 import { asNumber, asText, fieldsOf } from '../kit/fields.ts';
 import { countOf, type Lens } from '../kit/lens.ts';
 import { counted, say, span } from '../kit/phrases.ts';

@@ -1,6 +1,6 @@
 /** Determines which replicas Patroni could promote (`Ha.is_healthiest_node`). */
 
-import type { Phrase } from '../../contract/lenses.ts';
+import type { Phrase } from '../../contract.ts';
 import { say, size, type Words } from '../kit/phrases.ts';
 import { isSyncStandby, listReplicas, type Cluster } from './cluster.ts';
 import { hasLasted, type Member } from './member.ts';

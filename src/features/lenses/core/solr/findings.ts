@@ -1,6 +1,6 @@
 /** Finds the problems of a SolrCloud cluster. */
 
-import type { LensFinding } from '../../contract/lenses.ts';
+import type { LensFinding } from '../../contract.ts';
 import { some, span, type Facts } from '../kit/phrases.ts';
 import { findingsBy } from '../kit/report.ts';
 import { ELECTION_GRACE_MS, isRecent, RESTART_GRACE_MS } from '../kit/restarts.ts';

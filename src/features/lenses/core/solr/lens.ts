@@ -1,6 +1,6 @@
 /** SolrCloud: nodes, shards and their leaders, the overseer, config sets. */
 
-import type { CopyState, LensTable } from '../../contract/lenses.ts';
+import type { CopyState, LensTable } from '../../contract.ts';
 import { asObject, fieldsOf } from '../kit/fields.ts';
 import { countOf, type Lens } from '../kit/lens.ts';
 import { counted, say } from '../kit/phrases.ts';

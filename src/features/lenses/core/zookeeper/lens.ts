@@ -1,9 +1,9 @@
 /** ZooKeeper's own nodes: the members of the ensemble, and quotas (Quotas, StatsTrack). */
 
-import type { LensFinding, Phrase } from '../../contract/lenses.ts';
-import { limitedPath, parseQuota, QUOTA_ROOT, statsPath } from '../../model/quota-nodes.ts';
-import { ANY_HOST, readMember, type EnsembleMember } from '../../model/server-names.ts';
-import { CONFIG_PATH, joinPath } from '../../model/zpath.ts';
+import type { LensFinding, Phrase } from '../../contract.ts';
+import { limitedPath, parseQuota, QUOTA_ROOT, statsPath } from '../../../../core/model/quota-nodes.ts';
+import { ANY_HOST, readMember, type EnsembleMember } from '../../../../core/model/server-names.ts';
+import { CONFIG_PATH, joinPath } from '../../../../core/model/zpath.ts';
 import type { Lens } from '../kit/lens.ts';
 import { counted, say, size } from '../kit/phrases.ts';
 import { answerTo, findingsBy, namesOr, tableOf } from '../kit/report.ts';

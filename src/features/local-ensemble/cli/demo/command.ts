@@ -1,9 +1,9 @@
 /** What `zooscope demo` was asked for, and how it is written on the command line. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { readConnectString } from '../../../model/connect-string.ts';
-import { isLoopback } from '../../../model/server-names.ts';
-import { readConnect } from '../transfer/arguments.ts';
+import { readConnectString } from '../../../../core/model/connect-string.ts';
+import { isLoopback } from '../../../../core/model/server-names.ts';
+import { readConnect } from '../../../../app/cli/arguments.ts';
 
 export interface DemoCommand {
   readonly kind: 'demo';

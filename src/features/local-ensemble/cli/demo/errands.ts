@@ -1,10 +1,10 @@
 /** Those that change lasting nodes: one who tunes a setting, one who puts jobs into a queue, one who takes them out. */
 
-import { isAnswer } from '../../../model/errors.ts';
-import { below } from '../../../base/random.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../base/text.ts';
-import { CreateMode } from '../../../model/create-mode.ts';
-import { inSequence, joinPath, parentPath } from '../../../model/zpath.ts';
+import { isAnswer } from '../../../../core/model/errors.ts';
+import { below } from '../../../../core/base/random.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../../core/base/text.ts';
+import { CreateMode } from '../../../../core/model/create-mode.ts';
+import { inSequence, joinPath, parentPath } from '../../../../core/model/zpath.ts';
 import { QUEUE, SETTING } from './cast.ts';
 import { inFolder, rest, within, type Hand } from './hand.ts';
 

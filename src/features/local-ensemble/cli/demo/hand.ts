@@ -1,14 +1,14 @@
 /** What each of the small clients works with, and the little that all of them do. */
 
-import type { Clock } from '../../../base/clock.ts';
-import { below, type Random } from '../../../base/random.ts';
-import type { CancelSignal } from '../../../base/signal.ts';
-import type { ZooKeeper } from '../../../client/api.ts';
-import { isAnswer } from '../../../model/errors.ts';
-import { inheritAcl } from '../../../model/inherited-acl.ts';
-import { pathLineage } from '../../../model/zpath.ts';
-import { unknownAclError } from '../../../services/nodes/ancestors.ts';
-import { createCancel, pause, throwIfCancelled } from '../../../tasks/cancel.ts';
+import type { Clock } from '../../../../core/base/clock.ts';
+import { below, type Random } from '../../../../core/base/random.ts';
+import type { CancelSignal } from '../../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../../core/client/api.ts';
+import { isAnswer } from '../../../../core/model/errors.ts';
+import { inheritAcl } from '../../../../core/model/inherited-acl.ts';
+import { pathLineage } from '../../../../core/model/zpath.ts';
+import { unknownAclError } from '../../../../app/service/nodes/ancestors.ts';
+import { createCancel, pause, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import type { Span } from './cast.ts';
 
 export interface Hand {

@@ -3,12 +3,12 @@
  * Must hold: a lost connection keeps the session, and with it what the client holds; an expired one is replaced.
  */
 
-import type { Clock } from '../../../base/clock.ts';
-import type { Random } from '../../../base/random.ts';
-import type { CancelSignal } from '../../../base/signal.ts';
-import type { ZooKeeper } from '../../../client/api.ts';
-import { ConnectionLostError, KeeperError, ZooError } from '../../../model/errors.ts';
-import { createCancel, pause, throwIfCancelled } from '../../../tasks/cancel.ts';
+import type { Clock } from '../../../../core/base/clock.ts';
+import type { Random } from '../../../../core/base/random.ts';
+import type { CancelSignal } from '../../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../../core/client/api.ts';
+import { ConnectionLostError, KeeperError, ZooError } from '../../../../core/model/errors.ts';
+import { createCancel, pause, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import type { Hand } from './hand.ts';
 
 export interface World {

@@ -1,17 +1,17 @@
 /** The small clients of `zooscope demo`: all of them in this process, each with a session of its own. */
 
-import { silentLogger } from '../../../base/logger.ts';
-import { onCancel } from '../../../base/signal.ts';
-import { connectZooKeeper } from '../../../client/connect-zookeeper.ts';
-import { isThere } from '../../../client/presence.ts';
-import { direct } from '../../../contract/access.ts';
-import { CancelledError, UsageError } from '../../../model/errors.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { installNodeText } from '../../../platform/runtime/node-text.ts';
-import { nodeWays } from '../../../platform/way/node-way.ts';
-import { createCancel } from '../../../tasks/cancel.ts';
-import { tellWaiting } from '../access/waiting.ts';
+import { silentLogger } from '../../../../core/base/logger.ts';
+import { onCancel } from '../../../../core/base/signal.ts';
+import { connectZooKeeper } from '../../../../core/client/connect-zookeeper.ts';
+import { isThere } from '../../../../core/client/presence.ts';
+import { direct } from '../../../../app/contract/access.ts';
+import { CancelledError, UsageError } from '../../../../core/model/errors.ts';
+import { nodeClock } from '../../../../platform/runtime/node-clock.ts';
+import { nodeRandom } from '../../../../platform/runtime/node-random.ts';
+import { installNodeText } from '../../../../platform/runtime/node-text.ts';
+import { nodeWays } from '../../../../platform/routes/node-way.ts';
+import { createCancel } from '../../../../core/tasks/cancel.ts';
+import { tellWaiting } from '../../../../app/cli/access/waiting.ts';
 import { QUEUE, SETTING, STANDING } from './cast.ts';
 import type { DemoCommand } from './command.ts';
 import { consumeOnce, produceOnce, tuneOnce } from './errands.ts';

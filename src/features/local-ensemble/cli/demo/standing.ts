@@ -3,11 +3,11 @@
  * nobody. Must hold: whoever waits watches only the one before, so that an end wakes one client and not all.
  */
 
-import { isAnswer } from '../../../model/errors.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../base/text.ts';
-import type { ZooKeeper } from '../../../client/api.ts';
-import { CreateMode } from '../../../model/create-mode.ts';
-import { inSequence, joinPath, nodeName } from '../../../model/zpath.ts';
+import { isAnswer } from '../../../../core/model/errors.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../../core/base/text.ts';
+import type { ZooKeeper } from '../../../../core/client/api.ts';
+import { CreateMode } from '../../../../core/model/create-mode.ts';
+import { inSequence, joinPath, nodeName } from '../../../../core/model/zpath.ts';
 import type { Standing } from './cast.ts';
 import { inFolder, rest, untilGone, within, type Hand } from './hand.ts';
 

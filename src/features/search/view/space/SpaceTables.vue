@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** The largest subtrees, values and lists of children below a path. */
 import { computed, ref } from 'vue';
-import type { Bulk, SpaceReport, Subtree } from '../../../contract/search.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { isWithin } from '../../../model/zpath.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
-import Switch from '../base/Switch.vue';
-import DataTable from '../view/DataTable.vue';
-import ShareBar from '../view/ShareBar.vue';
-import type { Column } from '../view/table-rows.ts';
+import type { Bulk, SpaceReport, Subtree } from '../../contract.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { isWithin } from '../../../../core/model/zpath.ts';
+import { useFormat } from '../../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../../app/view/i18n/use-text.ts';
+import Switch from '../../../../app/view/components/base/Switch.vue';
+import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
+import ShareBar from '../../../../app/view/components/patterns/ShareBar.vue';
+import type { Column } from '../../../../app/view/components/patterns/table-rows.ts';
 import { nearness, type Measure } from './space-rows.ts';
 
 const TABLES = ['subtrees', 'values', 'lists'] as const;

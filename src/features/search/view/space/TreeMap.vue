@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The parts of a subtree by area. A click selects, a double click goes in; the table below does the same by keys. */
 import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
-import type { Subtree } from '../../../contract/search.ts';
-import { visible } from '../../../model/visible-text.ts';
-import { isWithin } from '../../../model/zpath.ts';
-import { useFormat } from '../../i18n/use-format.ts';
-import { useText } from '../../i18n/use-text.ts';
+import type { Subtree } from '../../contract.ts';
+import { visible } from '../../../../core/model/visible-text.ts';
+import { isWithin } from '../../../../core/model/zpath.ts';
+import { useFormat } from '../../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../../app/view/i18n/use-text.ts';
 import type { Measure, NearLimit } from './space-rows.ts';
 import { tiled } from './tiles.ts';
 

@@ -1,7 +1,7 @@
 /** What a report on space says of one subtree. */
 
-import type { Bulk, SpaceReport, Subtree } from '../../../contract/search.ts';
-import { parentPath } from '../../../model/zpath.ts';
+import type { Bulk, SpaceReport, Subtree } from '../../contract.ts';
+import { parentPath } from '../../../../core/model/zpath.ts';
 
 export type Measure = 'bytes' | 'nodes';
 export type Nearness = 'wrong' | 'risky';

@@ -1,9 +1,9 @@
 /** SASL for the connections of one server: who may log in, and what a login gives (ZooKeeperServer.processSasl). */
 
-import type { Id } from '../../../../model/acl.ts';
+import type { Id } from '../../../../core/model/acl.ts';
 import { withIdentities } from '../access-control.ts';
 import { SUPER } from '../digest-provider.ts';
-import { DigestMd5Exchange, type SaslAnswer, type SaslTools } from '../../../../wire/sasl/digest-md5-server.ts';
+import { DigestMd5Exchange, type SaslAnswer, type SaslTools } from '../../../../core/wire/sasl/digest-md5-server.ts';
 
 /** What the exchange needs of a connection, and changes in it. */
 export interface SaslConnection {

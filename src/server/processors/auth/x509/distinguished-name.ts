@@ -4,8 +4,8 @@
  * needed: ids are compared as texts.
  */
 
-import { derElement } from '../../../../base/der.ts';
-import { fromHex } from '../../../../base/bytes.ts';
+import { derElement } from '../../../../core/base/der.ts';
+import { fromHex } from '../../../../core/base/bytes.ts';
 
 const KEYWORDS: ReadonlySet<string> = new Set([
   'CN',

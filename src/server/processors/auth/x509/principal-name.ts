@@ -4,9 +4,9 @@
  * words for attributes and numbers for all others, whose values then stand as the hex of their DER.
  */
 
-import { toHex } from '../../../../base/bytes.ts';
-import { DerTag, derElement, derElements, derOid, type DerElement } from '../../../../base/der.ts';
-import { decodeUtf8 } from '../../../../base/text.ts';
+import { toHex } from '../../../../core/base/bytes.ts';
+import { DerTag, derElement, derElements, derOid, type DerElement } from '../../../../core/base/der.ts';
+import { decodeUtf8 } from '../../../../core/base/text.ts';
 
 /** The attributes that RFC 2253 has words for. */
 const WORDS: ReadonlyMap<string, string> = new Map([

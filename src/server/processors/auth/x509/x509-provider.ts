@@ -3,7 +3,7 @@
  * with a TLS port, or that name the class in authProvider.N.
  */
 
-import type { Id } from '../../../../model/acl.ts';
+import type { Id } from '../../../../core/model/acl.ts';
 import type { AuthProvider } from '../provider.ts';
 import { isDistinguishedName } from './distinguished-name.ts';
 

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
-import { openJobFolder } from '../../../../../src/hosts/cli/transfer/job-folder.ts';
-import type { TransferCommand } from '../../../../../src/hosts/cli/transfer/typed-command.ts';
+import { openJobFolder } from '../../../../../src/features/transfer/cli/job-folder.ts';
+import type { TransferCommand } from '../../../../../src/features/transfer/cli/typed-command.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../../../support/process-guard.ts';
 
 const copy = (...options: readonly string[]) =>

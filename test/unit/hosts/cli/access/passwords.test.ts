@@ -3,11 +3,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { PROFILE_DEFAULTS } from '../../../../../src/contract/connections.ts';
-import { openAccess } from '../../../../../src/hosts/cli/access/open-access.ts';
-import { givenPasswords, passwordsOf, takePasswords } from '../../../../../src/hosts/cli/access/passwords.ts';
-import type { Terminal } from '../../../../../src/hosts/cli/terminal.ts';
-import { readAuthVariable } from '../../../../../src/hosts/cli/transfer/arguments.ts';
+import { PROFILE_DEFAULTS } from '../../../../../src/app/contract/connections.ts';
+import { openAccess } from '../../../../../src/app/cli/access/open-access.ts';
+import { givenPasswords, passwordsOf, takePasswords } from '../../../../../src/app/cli/access/passwords.ts';
+import type { Terminal } from '../../../../../src/app/cli/terminal.ts';
+import { readAuthVariable } from '../../../../../src/app/cli/arguments.ts';
 import { memorySecrets } from '../../../../../src/platform/secrets/memory-secrets.ts';
 import { temporaryDirectory } from '../../../../support/process-guard.ts';
 

@@ -1,9 +1,9 @@
 /** What is said of an ensemble that is not reached. */
 
 import { expect, test } from 'vitest';
-import type { Connection, ConnectionEvents, Transport } from '../../../../../src/client/transport.ts';
-import { listening } from '../../../../../src/hosts/cli/access/help.ts';
-import { troubleOf } from '../../../../../src/hosts/cli/access/trouble.ts';
+import type { Connection, ConnectionEvents, Transport } from '../../../../../src/core/client/transport.ts';
+import { listening } from '../../../../../src/app/cli/access/help.ts';
+import { troubleOf } from '../../../../../src/app/cli/access/trouble.ts';
 
 /** Ways that end as the test says. */
 function ways() {

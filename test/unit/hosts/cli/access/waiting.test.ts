@@ -3,14 +3,14 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { Emitter } from '../../../../../src/base/emitter.ts';
-import { silentLogger } from '../../../../../src/base/logger.ts';
-import type { ClientState, RequestRecord } from '../../../../../src/client/api.ts';
-import { tellWaiting } from '../../../../../src/hosts/cli/access/waiting.ts';
+import { Emitter } from '../../../../../src/core/base/emitter.ts';
+import { silentLogger } from '../../../../../src/core/base/logger.ts';
+import type { ClientState, RequestRecord } from '../../../../../src/core/client/api.ts';
+import { tellWaiting } from '../../../../../src/app/cli/access/waiting.ts';
 import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
-import { runDemo } from '../../../../../src/hosts/cli/demo/run-demo.ts';
-import { runLook } from '../../../../../src/hosts/cli/look/run-look.ts';
-import { ErrorCode } from '../../../../../src/model/error-code.ts';
+import { runDemo } from '../../../../../src/features/local-ensemble/cli/demo/run-demo.ts';
+import { runLook } from '../../../../../src/features/sessions/cli/run-look.ts';
+import { ErrorCode } from '../../../../../src/core/model/error-code.ts';
 import { temporaryDirectory } from '../../../../support/process-guard.ts';
 import { fakeClock } from '../../../services/fake-clock.ts';
 

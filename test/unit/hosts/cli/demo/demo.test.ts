@@ -2,18 +2,18 @@
 
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../../src/base/random.ts';
+import { seededRandom } from '../../../../../src/core/base/random.ts';
 import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
-import { QUEUE, SETTING, STANDING } from '../../../../../src/hosts/cli/demo/cast.ts';
-import { consumeOnce, produceOnce, tuneOnce } from '../../../../../src/hosts/cli/demo/errands.ts';
-import type { Hand } from '../../../../../src/hosts/cli/demo/hand.ts';
-import { live } from '../../../../../src/hosts/cli/demo/live.ts';
-import { standOnce, takeOver } from '../../../../../src/hosts/cli/demo/standing.ts';
-import { ConnectionLostError } from '../../../../../src/model/errors.ts';
-import { inSequence } from '../../../../../src/model/zpath.ts';
+import { QUEUE, SETTING, STANDING } from '../../../../../src/features/local-ensemble/cli/demo/cast.ts';
+import { consumeOnce, produceOnce, tuneOnce } from '../../../../../src/features/local-ensemble/cli/demo/errands.ts';
+import type { Hand } from '../../../../../src/features/local-ensemble/cli/demo/hand.ts';
+import { live } from '../../../../../src/features/local-ensemble/cli/demo/live.ts';
+import { standOnce, takeOver } from '../../../../../src/features/local-ensemble/cli/demo/standing.ts';
+import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
+import { inSequence } from '../../../../../src/core/model/zpath.ts';
 import { nodeHash } from '../../../../../src/platform/runtime/node-hash.ts';
-import { parseSampleTree, writeSampleTree } from '../../../../../src/services/local-ensemble/sample-tree.ts';
-import { createCancel, type CancelSource } from '../../../../../src/tasks/cancel.ts';
+import { parseSampleTree, writeSampleTree } from '../../../../../src/features/local-ensemble/service/sample-tree.ts';
+import { createCancel, type CancelSource } from '../../../../../src/core/tasks/cancel.ts';
 import { fakeClock, settle, type FakeClock } from '../../../services/fake-clock.ts';
 import { FakeEnsemble, FakeZooKeeper } from '../../../services/fake-zookeeper.ts';
 import { fakeTransport } from '../../../services/harness.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startFailure, usualName } from '../../../../../src/hosts/cli/ensemble/launcher-report.ts';
+import { startFailure, usualName } from '../../../../../src/features/local-ensemble/cli/launcher-report.ts';
 
 const place = {
   id: 2,

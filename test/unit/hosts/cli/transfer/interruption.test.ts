@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { hearInterruption } from '../../../../../src/hosts/cli/transfer/interruption.ts';
-import { createSilence } from '../../../../../src/hosts/cli/transfer/silence.ts';
-import type { JobProgress } from '../../../../../src/transfer/api.ts';
+import { hearInterruption } from '../../../../../src/features/transfer/cli/interruption.ts';
+import { createSilence } from '../../../../../src/features/transfer/cli/silence.ts';
+import type { JobProgress } from '../../../../../src/core/transfer/api.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

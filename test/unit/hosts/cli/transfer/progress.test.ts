@@ -1,8 +1,8 @@
 /** What a command that is not on a terminal says while it runs. */
 
 import { expect, test } from 'vitest';
-import { progressLine } from '../../../../../src/hosts/cli/transfer/progress.ts';
-import type { JobProgress } from '../../../../../src/transfer/api.ts';
+import { progressLine } from '../../../../../src/app/cli/progress.ts';
+import type { JobProgress } from '../../../../../src/core/transfer/api.ts';
 
 const COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
 

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
-import { runTransfer, type RunTransferOptions } from '../../../../../src/hosts/cli/transfer/run-transfer.ts';
+import { runTransfer, type RunTransferOptions } from '../../../../../src/features/transfer/cli/run-transfer.ts';
 import { installNodeText } from '../../../../../src/platform/runtime/node-text.ts';
 import { freePort } from '../../../../support/ports.ts';
-import { UsageError, KeeperError, type ZooError } from '../../../../../src/model/errors.ts';
-import { createJob } from '../../../../../src/transfer/job.ts';
+import { UsageError, KeeperError, type ZooError } from '../../../../../src/core/model/errors.ts';
+import { createJob } from '../../../../../src/core/transfer/job.ts';
 import type {
   JobCounts,
   JobDeps,
@@ -16,7 +16,7 @@ import type {
   JobOptions,
   JobProgress,
   Work,
-} from '../../../../../src/transfer/api.ts';
+} from '../../../../../src/core/transfer/api.ts';
 
 let home: string;
 beforeEach(() => {

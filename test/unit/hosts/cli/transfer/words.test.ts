@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bytesText, countText, nodesText, timeText } from '../../../../../src/hosts/cli/transfer/text-format.ts';
+import { bytesText, countText, nodesText, timeText } from '../../../../../src/app/cli/text-format.ts';
 
 test('numbers, sizes and times as people read them', () => {
   expect([0, 999, 1000, 1234567].map(countText)).toStrictEqual(['0', '999', '1,000', '1,234,567']);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { Answers, type PromptOrigin } from '../../../../../src/platform/way/ssh/answers.ts';
-import { buildWin32AskpassEnv, parseSshVariant } from '../../../../../src/platform/way/ssh/askpass-command.ts';
-import { parseEffectiveConfig } from '../../../../../src/platform/way/ssh/effective-config.ts';
-import { readPrompt } from '../../../../../src/platform/way/ssh/ssh-prompts.ts';
+import { Answers, type PromptOrigin } from '../../../../../src/platform/routes/ssh/answers.ts';
+import { buildWin32AskpassEnv, parseSshVariant } from '../../../../../src/platform/routes/ssh/askpass-command.ts';
+import { parseEffectiveConfig } from '../../../../../src/platform/routes/ssh/effective-config.ts';
+import { readPrompt } from '../../../../../src/platform/routes/ssh/ssh-prompts.ts';
 
 const JUMP = { pid: 2, hop: 'ops@jump:22', isDestination: false };
 const TARGET = { pid: 1, hop: 'ops@target:22', isDestination: true };

@@ -6,9 +6,9 @@ import {
   masterArgs,
   ownStreamArgs,
   sharedStreamArgs,
-} from '../../../../../src/platform/way/ssh/ssh-command.ts';
-import { readPrompt } from '../../../../../src/platform/way/ssh/ssh-prompts.ts';
-import { forwardError, SshReport } from '../../../../../src/platform/way/ssh/ssh-report.ts';
+} from '../../../../../src/platform/routes/ssh/ssh-command.ts';
+import { readPrompt } from '../../../../../src/platform/routes/ssh/ssh-prompts.ts';
+import { forwardError, SshReport } from '../../../../../src/platform/routes/ssh/ssh-report.ts';
 
 describe('a destination', () => {
   test.each([

@@ -1,0 +1,89 @@
+/** Checks the boundaries between features against each feature's feature.json. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { cyclesIn } from './cycles.mjs';
+import { textOf } from './sources.mjs';
+
+/**
+ * @typedef {object} Manifest
+ * @property {readonly string[]} dependsOn The features that this one may import.
+ * @property {readonly string[]} exports The files that other features and the hosts may import, relative to the folder.
+ */
+
+/** Hosts may import these files of any feature, because they are how a feature joins the app. */
+const REGISTRATION_FILE = /^(node|cli|view)\/register\.ts$/;
+
+/** @param {string} file */
+const featureOf = (file) => /^src\/features\/([^/]+)\//.exec(file)?.[1];
+
+/** @param {string} name */
+const toCamelCase = (name) => name.replace(/-(.)/g, (_dash, letter) => letter.toUpperCase());
+
+/**
+ * @param {string} root
+ * @param {ReadonlyMap<string, readonly string[]>} graph The files that each source file imports.
+ * @returns {string[]} The problems.
+ */
+export function checkFeatures(root, graph) {
+  /** @type {string[]} */
+  const problems = [];
+  /** @type {Map<string, Manifest>} */
+  const manifests = new Map();
+  for (const name of new Set([...graph.keys()].flatMap((file) => featureOf(file) ?? []))) {
+    const file = `src/features/${name}/feature.json`;
+    const exists = existsSync(join(root, file));
+    if (!exists) problems.push(`${file}: this file is missing. It needs the lists "dependsOn" and "exports".`);
+    manifests.set(name, { dependsOn: [], exports: [], ...(exists ? JSON.parse(textOf(root, file)) : {}) });
+  }
+  for (const [file, targets] of graph) {
+    problems.push(...targets.flatMap((target) => checkImport(manifests, file, target) ?? []));
+    problems.push(...checkNamespaces(manifests, file, textOf(root, file)));
+  }
+  const imported = new Set(
+    [...graph].flatMap(([file, targets]) => targets.filter((target) => featureOf(target) !== featureOf(file))),
+  );
+  for (const [name, { exports }] of manifests) {
+    for (const file of exports.filter((one) => !imported.has(`src/features/${name}/${one}`)))
+      problems.push(`src/features/${name}/feature.json: nothing outside the feature imports ${file}`);
+  }
+  const dependencies = new Map([...manifests].map(([name, { dependsOn }]) => [name, dependsOn]));
+  return [...problems, ...cyclesIn(dependencies).map((cycle) => `feature cycle: ${cycle.join(' -> ')}`)];
+}
+
+/**
+ * Returns why a file may not use a feature, or undefined if it may.
+ * @param {ReadonlyMap<string, Manifest>} manifests @param {string} file @param {string} feature
+ */
+function checkDependency(manifests, file, feature) {
+  const own = featureOf(file);
+  if (own === feature || file.startsWith('src/hosts/')) return undefined;
+  if (own === undefined) return `only hosts and features may use the feature ${feature}`;
+  return manifests.get(own)?.dependsOn.includes(feature) ? undefined : `${feature} is not in "dependsOn" of ${own}`;
+}
+
+/** @param {ReadonlyMap<string, Manifest>} manifests @param {string} file @param {string} target */
+function checkImport(manifests, file, target) {
+  const feature = featureOf(target);
+  if (feature === undefined || feature === featureOf(file)) return undefined;
+  const path = target.slice(`src/features/${feature}/`.length);
+  const problem = checkDependency(manifests, file, feature);
+  if (problem !== undefined) return `${file}: ${problem} (${path})`;
+  if (file.startsWith('src/hosts/') && REGISTRATION_FILE.test(path)) return undefined;
+  return manifests.get(feature)?.exports.includes(path)
+    ? undefined
+    : `${file}: ${path} is not in "exports" of ${feature}`;
+}
+
+/**
+ * The names of calls, events and messages are typed globally, so using one needs no import. They begin with the name of
+ * their feature, which lets this check find such a dependency.
+ * @param {ReadonlyMap<string, Manifest>} manifests @param {string} file @param {string} text
+ */
+function checkNamespaces(manifests, file, text) {
+  const literals = [...text.matchAll(/(?:'|\(`)(([a-z]\w*)\.(?!(?:json|jsonl|txt|ts|log)')[a-z$][\w.]*)/g)];
+  return [...manifests.keys()].flatMap((feature) => {
+    const literal = literals.find((match) => match[2] === toCamelCase(feature))?.[1];
+    const problem = literal === undefined ? undefined : checkDependency(manifests, file, feature);
+    return problem === undefined ? [] : `${file}: ${problem} ('${literal}')`;
+  });
+}
