@@ -20,7 +20,7 @@ const writes = (connectionId: string): Partial<Record<CommandName, unknown>> => 
   'node.create': { connectionId, path: '/b', kind: 'persistent', data: null, acl: null, ttlMs: null, parents: false },
   'node.delete': { connectionId, path: '/a', token: 't', jobId: 'j' },
   'acl.write': { connectionId, path: '/a', acl: [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }], aversion: 0 },
-  'transfer.write': {
+  'jobs.write': {
     connectionId,
     previewId: null,
     nodesPerSecondMax: null,
@@ -29,27 +29,27 @@ const writes = (connectionId: string): Partial<Record<CommandName, unknown>> => 
   'history.undo': { connectionId, operationId: 'o', indexes: null, conflicts: 'leave' },
   'connections.makeChroot': { connectionId },
   'node.rename': { connectionId, path: '/a', to: '/b' },
-  'many.writeAcl': {
+  'bulkEdit.writeAcl': {
     connectionId,
     acl: [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }],
     nodes: [{ path: '/a', aversion: 0, czxid: 1n }],
   },
-  'quota.write': {
+  'quotas.write': {
     connectionId,
     path: '/a',
     limits: { count: 1, bytes: null, countHardLimit: null, byteHardLimit: null },
     shown: null,
   },
-  'many.writeValues': {
+  'bulkEdit.writeValues': {
     connectionId,
     changes: [{ path: '/a', data: null, version: 0, shown: { czxid: 1n, ctime: 1n } }],
   },
   'comparisons.locks': { connectionId, raceId: 'r', fate: 'dies' },
-  'practice.begin': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock', path: '/a', name: 'n' },
-  'practice.end': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock' },
-  'practice.crash': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock' },
-  'practice.put': { connectionId, who: PRACTICE_CLIENTS[0], path: '/a', text: 't' },
-  'practice.count': { connectionId, who: PRACTICE_CLIENTS[0], path: '/a' },
+  'playground.begin': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock', path: '/a', name: 'n' },
+  'playground.end': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock' },
+  'playground.crash': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock' },
+  'playground.put': { connectionId, who: PRACTICE_CLIENTS[0], path: '/a', text: 't' },
+  'playground.count': { connectionId, who: PRACTICE_CLIENTS[0], path: '/a' },
 });
 const writeNames = (Object.keys(COMMANDS) as CommandName[]).filter((name) => COMMANDS[name].access === 'write');
 
@@ -212,8 +212,8 @@ describe('events', () => {
     await h.call('settings.set', { theme: 'dark' });
     await h.call('secrets.keep', { kind: 'memory' });
     await h.call('profiles.test', { testId: 't', draft: draftOf() });
-    const { labId, name: typedName } = await h.call('lab.create', labOptions());
-    await h.call('lab.remove', { labId, typedName });
+    const { labId, name: typedName } = await h.call('localEnsemble.create', labOptions());
+    await h.call('localEnsemble.remove', { labId, typedName });
     h.words.set('zk1:2181 srvr', 'nothing');
     await h.call('cluster.status', { connectionId });
     const { token } = await h.call('node.deletePreview', { connectionId, path: '/a', limit: 10, jobId: 'j' });
@@ -228,12 +228,12 @@ describe('events', () => {
       compression: 'none',
       overwriteFile: false,
     } as const;
-    const { jobId } = await h.call('transfer.read', { work, dryRun: false });
+    const { jobId } = await h.call('jobs.read', { work, dryRun: false });
     await h.clock.advance(2_000);
-    await h.call('transfer.control', { jobId, action: 'cancel' });
-    for (let i = 0; i < 50 && h.told('transfer.job').every(({ endedAtMs }) => endedAtMs === null); i++)
+    await h.call('jobs.control', { jobId, action: 'cancel' });
+    for (let i = 0; i < 50 && h.told('jobs.changed').every(({ endedAtMs }) => endedAtMs === null); i++)
       await h.clock.advance(2_000);
-    await h.call('transfer.control', { jobId, action: 'forget' });
+    await h.call('jobs.control', { jobId, action: 'forget' });
     await h.call('history.forget', { operationIds: null });
     h.transfer.files.contents.set('/exports/b', encodeUtf8('#App Config\n/app=port=5432\n'));
     await h.call('connections.openFile', { file: '/exports/b' });
@@ -249,13 +249,13 @@ describe('events', () => {
       'app.notice',
       'console.output',
       'comparisons.race',
-      'monitoring.changed',
-      'monitoring.news',
+      'health.changed',
+      'health.news',
       'coordination.progress',
       'lenses.progress',
       'walk.progress',
       'dataDir.progress',
-      'practice.changed',
+      'playground.changed',
       'questions.changed',
       'window.arrived',
       'window.closing',

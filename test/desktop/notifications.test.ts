@@ -95,11 +95,11 @@ describeWith(['electron', 'desktop'], 'the app and the desktop around it', () =>
 
   test('a click on the notification of an alarm restores the window and shows Health', async () => {
     await minimizeWindow(session);
-    await callBackend(app.page, 'monitoring.saveRules', { connectionId, rules: 'in /zookeeper at least 3 for 0 s' });
+    await callBackend(app.page, 'health.saveRules', { connectionId, rules: 'in /zookeeper at least 3 for 0 s' });
     // Without these requests, the next sample would be taken only after a minute.
     await eventually(async () => {
       await callBackend(app.page, 'cluster.status', { connectionId });
-      expect((await callBackend(app.page, 'monitoring.state', { connectionId })).alarms).toHaveLength(1);
+      expect((await callBackend(app.page, 'health.state', { connectionId })).alarms).toHaveLength(1);
     }, 90_000);
     expect(await notifications.click('orders')).toContain('/zookeeper');
     await expectWindowInFront(session);

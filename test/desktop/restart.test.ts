@@ -49,7 +49,7 @@ describeWith(['electron', 'desktop'], 'a restart', () => {
   }
 
   const listServerPids = async (): Promise<(number | null)[]> =>
-    (await callBackend(app.page, 'lab.list', {})).flatMap((ensemble) => ensemble.servers.map(({ pid }) => pid));
+    (await callBackend(app.page, 'localEnsemble.list', {})).flatMap((ensemble) => ensemble.servers.map(({ pid }) => pid));
 
   describe('with a keychain', () => {
     let geometry: string | undefined;

@@ -82,7 +82,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data directory', () 
     expect(text((await owner.getData('/catalogue/7')).data)).toBe(cup(11));
     const api = await app.api();
     await eventually(async () => {
-      const [job] = (await api.call('transfer.list', {})).filter(({ dryRun }) => !dryRun);
+      const [job] = (await api.call('jobs.list', {})).filter(({ dryRun }) => !dryRun);
       const connectionId = job?.work.kind === 'write' ? job.work.connectionId : '';
       expect(await api.call('feed.history', { connectionId, afterSeq: -1 })).toContainEqual(
         expect.objectContaining({ kind: 'write', type: 'putBack', path: '/catalogue' }),

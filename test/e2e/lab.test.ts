@@ -27,7 +27,7 @@ const choose = async (button: string, name: string, buffer: Buffer): Promise<voi
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(button)]);
   await chooser.setFiles({ name, buffer, mimeType: 'text/plain' });
 };
-const servers = async () => (await (await app.api()).call('lab.list', {})).flatMap((lab) => lab.servers);
+const servers = async () => (await (await app.api()).call('localEnsemble.list', {})).flatMap((lab) => lab.servers);
 const serving = (count: string) => page.getByRole('heading', { name: `${count} servers serve` }).waitFor();
 
 /** The first step of the walkthrough that adds one. */
@@ -98,7 +98,7 @@ describeWith(['chromium'], 'the lab', () => {
       await serving('3 of 3');
       const api = await app.api();
       const [{ connectionId = '' } = {}] = await api.call('connections.list', {});
-      expect((await api.call('monitoring.state', { connectionId })).alarms.map(({ code }) => code)).not.toContain(
+      expect((await api.call('health.state', { connectionId })).alarms.map(({ code }) => code)).not.toContain(
         'elections',
       );
       expect(await axeFindings(page)).toEqual([]);
@@ -248,8 +248,8 @@ describeWith(['chromium'], 'the lab', () => {
       await press('Open the lab');
       await serving('4 of 4');
       await inviteObserver();
-      const [lab] = await (await app.api()).call('lab.list', {});
-      const { configFile, config } = await (await app.api()).call('lab.files', { labId: lab!.labId, serverId: 2 });
+      const [lab] = await (await app.api()).call('localEnsemble.list', {});
+      const { configFile, config } = await (await app.api()).call('localEnsemble.files', { labId: lab!.labId, serverId: 2 });
       expect(config).toContain('server.6');
       expect(await app.end(), app.printed()).toBe(0);
       for (const { pid } of lab!.servers) expect(() => process.kill(pid!, 0)).toThrow('ESRCH');

@@ -261,7 +261,7 @@ describeWith(['chromium'], 'a local ensemble', () => {
     await page.getByRole('dialog').getByRole('radio', { name: '1', exact: true }).first().click();
     await page.getByRole('dialog').getByRole('button', { name: '启动', exact: true }).click();
     await page.getByRole('status').getByText('已连接', { exact: true }).waitFor();
-    const made = (await api.call('lab.list', {})).find(({ name }) => name === '本地服务器');
+    const made = (await api.call('localEnsemble.list', {})).find(({ name }) => name === '本地服务器');
     // Its only server, ended from outside.
     process.kill(made?.servers[0]?.pid ?? 0, 'SIGKILL');
     await page.getByText('其本地服务器出错').waitFor();
@@ -272,7 +272,7 @@ describeWith(['chromium'], 'a local ensemble', () => {
       .getByText('服务器 1 被信号 SIGKILL 终止')
       .waitFor();
     await shot(page, 'lab-zh-failed');
-    await api.call('lab.remove', { labId: made?.labId ?? '', typedName: '本地服务器' });
+    await api.call('localEnsemble.remove', { labId: made?.labId ?? '', typedName: '本地服务器' });
     await api.call('settings.set', { theme: 'light', language: 'en' });
   });
 

@@ -65,9 +65,9 @@ describeWith(['chromium'], 'an opened file', () => {
       acl: true,
       ephemerals: false,
     } as const;
-    const { jobId } = await api.call('transfer.read', { dryRun: false, work });
+    const { jobId } = await api.call('jobs.read', { dryRun: false, work });
     await eventually(async () =>
-      expect((await api.call('transfer.list', {})).find((job) => job.jobId === jobId)?.state).toBe('done'),
+      expect((await api.call('jobs.list', {})).find((job) => job.jobId === jobId)?.state).toBe('done'),
     );
   });
   afterAll(async () => {

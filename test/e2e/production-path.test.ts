@@ -222,8 +222,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
       parents: false,
     });
     await api.call('node.write', { connectionId, path: '/kept', data, version: 0 });
-    const { file } = await api.call('transfer.suggestFile', { connectionId, path: '/kept' });
-    const { jobId } = await api.call('transfer.read', {
+    const { file } = await api.call('files.suggestName', { connectionId, path: '/kept' });
+    const { jobId } = await api.call('jobs.read', {
       work: {
         kind: 'export',
         connectionId,
@@ -237,7 +237,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
       dryRun: false,
     });
     await expect
-      .poll(async () => (await api.call('transfer.list', {})).find((job) => job.jobId === jobId)?.state, {
+      .poll(async () => (await api.call('jobs.list', {})).find((job) => job.jobId === jobId)?.state, {
         timeout: 15_000,
       })
       .toBe('done');

@@ -48,7 +48,7 @@ describeWith(['java', 'zookeeper'], 'the ACL editor', () => {
     (await app.call('history.list', { profileId: null, path, below: true, from: 0, count: 10 })).operations;
   const waitForJob = (jobId: string) =>
     until('the job ends', async () => {
-      return (await app.call('transfer.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null);
+      return (await app.call('jobs.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null);
     });
 
   async function readState(path: string): Promise<{ acl: string; aversion: number }> {
@@ -84,7 +84,7 @@ describeWith(['java', 'zookeeper'], 'the ACL editor', () => {
     expect(countZnodes(included)).toBe(changeCount);
 
     const work = buildSetAclWork({ connectionId, path }, change, included);
-    const job = await app.call('transfer.write', { connectionId, work, previewId: null, nodesPerSecondMax: null });
+    const job = await app.call('jobs.write', { connectionId, work, previewId: null, nodesPerSecondMax: null });
     expect((await waitForJob(job.jobId)).counts).toMatchObject({ change: changeCount, fail: 0 });
     for (const { paths, after } of included) {
       for (const each of paths) expect(aclKey((await witness.getACL(each)).acl)).toBe(aclKey(after));
@@ -140,11 +140,11 @@ describeWith(['java', 'zookeeper'], 'the ACL editor', () => {
     await create('/bulk', OPEN);
     const created = await Promise.all(paths.map((path) => create(path, OPEN)));
     const nodes = created.map(({ path, stat }) => ({ path, aversion: 0, czxid: stat.czxid }));
-    const masked = await app.fail('many.writeAcl', { connectionId, acl: acl('digest:bob:x:cdrwa'), nodes });
+    const masked = await app.fail('bulkEdit.writeAcl', { connectionId, acl: acl('digest:bob:x:cdrwa'), nodes });
     expect(masked).toMatchObject({ code: 'MaskedAcl' });
 
     proxy.failOnce({ lose: 'reply', after: 20 });
-    const outcome = await app.call('many.writeAcl', { connectionId, acl: acl('auth::cdrwa'), nodes });
+    const outcome = await app.call('bulkEdit.writeAcl', { connectionId, acl: acl('auth::cdrwa'), nodes });
     expect(outcome).toMatchObject({ written: 80, changed: [], refused: [] });
     expect(await Promise.all(paths.map(readState))).toEqual(paths.map(() => ({ acl: `${BOB}:cdrwa`, aversion: 1 })));
 

@@ -45,14 +45,14 @@ describe('ClickHouse Keeper', () => {
     const side = (connectionId: string) => ({ kind: 'live', connectionId, path: '/tree' }) as const;
     const run = async (work: TransferWork) => {
       const { jobId } = await (work.kind === 'compare'
-        ? app.call('transfer.read', { work, dryRun: false })
-        : app.call('transfer.write', {
+        ? app.call('jobs.read', { work, dryRun: false })
+        : app.call('jobs.write', {
             connectionId: work.connectionId,
             work,
             previewId: null,
             nodesPerSecondMax: null,
           }));
-      const jobs = () => app.call('transfer.list', {});
+      const jobs = () => app.call('jobs.list', {});
       return until('the job ends', async () =>
         (await jobs()).find((job) => job.jobId === jobId && job.endedAtMs !== null),
       );

@@ -58,7 +58,7 @@ class User {
 
   async waitFor({ jobId }: TransferJob): Promise<TransferJob> {
     const isEnded = (job: TransferJob): boolean => job.jobId === jobId && job.endedAtMs !== null;
-    const job = await until('the job ends', async () => (await this.app.call('transfer.list', {})).find(isEnded));
+    const job = await until('the job ends', async () => (await this.app.call('jobs.list', {})).find(isEnded));
     expect(job).toMatchObject({ state: 'done', failure: null, sessionsLost: 0, counts: { fail: 0 } });
     return job;
   }
@@ -67,8 +67,8 @@ class User {
     const { app, connectionId } = this;
     const isRead = work.kind === 'export' || work.kind === 'compare';
     const started = isRead
-      ? app.call('transfer.read', { work, dryRun: false })
-      : app.call('transfer.write', { connectionId, work, previewId: null, nodesPerSecondMax: null });
+      ? app.call('jobs.read', { work, dryRun: false })
+      : app.call('jobs.write', { connectionId, work, previewId: null, nodesPerSecondMax: null });
     return this.waitFor(await started);
   }
 
@@ -161,7 +161,7 @@ function defineEditingTests(context: Context): void {
     const limits = { count: 100, bytes: null, countHardLimit: null, byteHardLimit: null };
     const attempts = {
       containers: await user.app.dispatcher.call('container', 'node.create', container),
-      quotas: await user.app.dispatcher.call('quota', 'quota.write', { ...user.at('/limited'), limits, shown: null }),
+      quotas: await user.app.dispatcher.call('quota', 'quotas.write', { ...user.at('/limited'), limits, shown: null }),
     };
     for (const [feature, outcome] of Object.entries(attempts)) {
       const failure = { code: 'Unimplemented', reason: { key: `reason.unsupported.${feature}` } };
@@ -218,10 +218,10 @@ function defineReadingTests(context: Context): void {
     const version = expect.stringContaining(target.version);
     expect(servers).toMatchObject(target.roles.map((role) => ({ reach: 'up', role, version, failure: null })));
     expect(takesWrites).toBe(true);
-    const { points } = await user.app.call('monitoring.check', { connectionId: user.connectionId });
+    const { points } = await user.app.call('health.check', { connectionId: user.connectionId });
     expect(points.filter(({ state }) => state === 'wrong')).toEqual([]);
     expect(points.filter(({ state }) => state === 'fine').length).toBeGreaterThan(3);
-    expect((await user.app.call('monitoring.state', { connectionId: user.connectionId })).alarms).toEqual([]);
+    expect((await user.app.call('health.state', { connectionId: user.connectionId })).alarms).toEqual([]);
   });
 }
 
@@ -261,7 +261,7 @@ function defineTransferTests(context: Context): void {
   test('leaves the system subtree out of an export, and refuses to delete it', async () => {
     const { user, target } = context;
     const { jobId, leftOut } = await user.runJob(exportWork(user, '/', '/exports/all.jsonl'));
-    const { items } = await user.app.call('transfer.items', { jobId, actions: null, from: 0, count: 100 });
+    const { items } = await user.app.call('jobs.items', { jobId, actions: null, from: 0, count: 100 });
     expect(leftOut['system']).toBe(1);
     expect(items.filter(({ reason }) => reason === 'system').map(({ path }) => `/${path}`)).toEqual([
       target.systemPath,

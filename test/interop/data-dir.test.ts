@@ -88,9 +88,9 @@ describeWith(['java', 'zookeeper', 'kazoo'], "a server's files", () => {
       wish: { what: 'deeds', deeds: { session, path: '/', onlyDeletions: false } },
     });
     await app.call('connections.close', { connectionId });
-    await app.call('transfer.write', { connectionId: targetId, work, previewId: null, nodesPerSecondMax: null });
+    await app.call('jobs.write', { connectionId: targetId, work, previewId: null, nodesPerSecondMax: null });
     const { operationId } = await until('the job', () =>
-      app.told('transfer.job').find(({ endedAtMs }) => endedAtMs !== null),
+      app.told('jobs.changed').find(({ endedAtMs }) => endedAtMs !== null),
     );
     expect(await Promise.all(['/app', '/app/db', '/app/old', '/app/old/late'].map((path) => valueOf(path)))).toEqual([
       'newer',
@@ -103,7 +103,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], "a server's files", () => {
     const request = { connectionId: targetId, operationId: operationId ?? '', indexes: null };
     const undo = await app.call('history.undo', { ...request, conflicts: 'leave' });
     await until('the undo', async () =>
-      (await app.call('transfer.list', {})).some((job) => job.jobId === undo.jobId && job.endedAtMs !== null),
+      (await app.call('jobs.list', {})).some((job) => job.jobId === undo.jobId && job.endedAtMs !== null),
     );
     expect(await valueOf('/app/db')).toBe('wrong');
     expect((await owner.exists('/app/junk')).stat).not.toBeNull();

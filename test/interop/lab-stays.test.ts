@@ -32,8 +32,8 @@ afterEach(async () => {
   // Nothing of one test is left for the next.
   if (app === null) await begin();
   const api = await app!.api();
-  for (const { labId, name } of await api.call('lab.list', {}))
-    await api.call('lab.remove', { labId, typedName: name });
+  for (const { labId, name } of await api.call('localEnsemble.list', {}))
+    await api.call('localEnsemble.remove', { labId, typedName: name });
   await app!.end();
   app = null;
   for (const each of untie.splice(0)) each();
@@ -60,7 +60,7 @@ async function endApp(): Promise<void> {
 }
 
 async function make(api: Api, options: Partial<LabOptions>): Promise<Lab> {
-  const lab = await api.call('lab.create', labOptions(options));
+  const lab = await api.call('localEnsemble.create', labOptions(options));
   for (const pid of pidsOf(lab)) untie.push(guardPid(pid));
   return lab;
 }
@@ -70,7 +70,7 @@ const runs = async (pid: number): Promise<boolean> => (await processFacts(pid)) 
 const running = async (pids: readonly number[]): Promise<number> =>
   (await Promise.all(pids.map(runs))).filter(Boolean).length;
 const labOf = async (api: Api, labId: string): Promise<Lab> =>
-  (await api.call('lab.list', {})).find((lab) => lab.labId === labId)!;
+  (await api.call('localEnsemble.list', {})).find((lab) => lab.labId === labId)!;
 const rolesOf = (lab: Lab): string =>
   lab.servers
     .map(({ role }) => role)
@@ -106,16 +106,16 @@ test.each([
     );
     expect(pidsOf(await labOf(after, stays.labId))).toEqual(pidsOf(stays));
     const [first, second] = pidsOf(stays);
-    await after.call('lab.pauseServer', { labId: stays.labId, serverId: 1 });
+    await after.call('localEnsemble.pauseServer', { labId: stays.labId, serverId: 1 });
     await until('it is paused', async () => (await processFacts(first!))?.paused === true);
-    await after.call('lab.resumeServer', { labId: stays.labId, serverId: 1 });
-    const killed = await after.call('lab.killServer', { labId: stays.labId, serverId: 1 });
+    await after.call('localEnsemble.resumeServer', { labId: stays.labId, serverId: 1 });
+    const killed = await after.call('localEnsemble.killServer', { labId: stays.labId, serverId: 1 });
     expect(killed.servers[0]).toMatchObject({ state: 'killed', pid: null });
     expect(await runs(first!)).toBe(false);
-    const restarted = await after.call('lab.restartServer', { labId: stays.labId, serverId: 2 });
+    const restarted = await after.call('localEnsemble.restartServer', { labId: stays.labId, serverId: 2 });
     for (const pid of pidsOf(restarted)) untie.push(guardPid(pid));
     expect(restarted.servers[1]!.pid).not.toBe(second);
-    const stopped = await after.call('lab.stop', { labId: stays.labId });
+    const stopped = await after.call('localEnsemble.stop', { labId: stays.labId });
     expect(stopped).toMatchObject({ state: 'stopped', failure: null });
     expect(await running([...pidsOf(stays), ...pidsOf(restarted)])).toBe(0);
   },
@@ -125,11 +125,11 @@ test.each([
 test('the choice counts at once, in both directions, also for one that was found', async () => {
   const api = await begin();
   const lab = await make(api, { name: 'later' });
-  expect(await api.call('lab.setStays', { labId: lab.labId, stays: true })).toMatchObject({ stays: true });
+  expect(await api.call('localEnsemble.setStays', { labId: lab.labId, stays: true })).toMatchObject({ stays: true });
   await killApp();
   const again = await begin();
   expect(pidsOf(await labOf(again, lab.labId))).toEqual(pidsOf(lab));
-  await again.call('lab.setStays', { labId: lab.labId, stays: false });
+  await again.call('localEnsemble.setStays', { labId: lab.labId, stays: false });
   await killApp();
   await until('it has ended', async () => (await running(pidsOf(lab))) === 0);
   expect(await labOf(await begin(), lab.labId)).toMatchObject({ state: 'stopped', stays: false });
@@ -138,11 +138,11 @@ test('the choice counts at once, in both directions, also for one that was found
 test('a server that is paused when the app ends is found paused, and goes on', async () => {
   const api = await begin();
   const lab = await make(api, { stays: true });
-  await api.call('lab.pauseServer', { labId: lab.labId, serverId: 1 });
+  await api.call('localEnsemble.pauseServer', { labId: lab.labId, serverId: 1 });
   await endApp();
   const again = await begin();
   expect((await labOf(again, lab.labId)).servers).toMatchObject([{ state: 'paused', pid: pidsOf(lab)[0] }]);
-  await again.call('lab.resumeServer', { labId: lab.labId, serverId: 1 });
+  await again.call('localEnsemble.resumeServer', { labId: lab.labId, serverId: 1 });
   await until('it serves', async () => rolesOf(await labOf(again, lab.labId)) === 'standalone');
 }, 60_000);
 
@@ -164,9 +164,9 @@ test('one that ends while no app looks is stopped at the next start; a process t
   writeFileSync(file, JSON.stringify({ ...record, pid: other.pid }));
   const again = await begin();
   expect(await labOf(again, lab.labId)).toMatchObject({ state: 'stopped', servers: [{ state: 'stopped', pid: null }] });
-  const started = await again.call('lab.start', { labId: lab.labId });
+  const started = await again.call('localEnsemble.start', { labId: lab.labId });
   for (const pid of pidsOf(started)) untie.push(guardPid(pid));
-  await again.call('lab.stop', { labId: lab.labId });
+  await again.call('localEnsemble.stop', { labId: lab.labId });
   expect(await runs(other.pid ?? 0)).toBe(true);
   other.kill('SIGKILL');
 }, 60_000);
@@ -191,21 +191,21 @@ describeWith(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
     const api = await begin();
     const lab = await make(api, { name: 'moved', servers: 3, sampleTree: true });
     const { labId, profileId } = lab;
-    expect((await api.call('lab.findApache', { zookeeper: null })).zookeeper).toMatchObject({
+    expect((await api.call('localEnsemble.findApache', { zookeeper: null })).zookeeper).toMatchObject({
       version: expect.stringMatching(/^3\./),
     });
-    await expect(api.call('lab.setEngine', { labId, engine: 'apache', zookeeper: null })).rejects.toMatchObject({
+    await expect(api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: null })).rejects.toMatchObject({
       failure: { code: 'LabRuns' },
     });
-    await api.call('lab.stop', { labId });
-    await expect(api.call('lab.setEngine', { labId, engine: 'apache', zookeeper: home })).rejects.toMatchObject({
+    await api.call('localEnsemble.stop', { labId });
+    await expect(api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: home })).rejects.toMatchObject({
       failure: { message: expect.stringContaining('has no zookeeper jar') },
     });
-    expect(await api.call('lab.setEngine', { labId, engine: 'apache', zookeeper: null })).toMatchObject({
+    expect(await api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: null })).toMatchObject({
       engine: 'apache',
       state: 'stopped',
     });
-    const java = await api.call('lab.start', { labId });
+    const java = await api.call('localEnsemble.start', { labId });
     for (const pid of pidsOf(java)) untie.push(guardPid(pid));
     expect(
       (await Promise.all(pidsOf(java).map((pid) => processFacts(pid)))).every((facts) =>
@@ -221,22 +221,22 @@ describeWith(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
     expect(
       await api.call('tree.children', { connectionId, path: '/samples/wide', wideAbove: 20_000, watch: false }),
     ).toMatchObject({ count: 200 });
-    expect((await api.call('lab.files', { labId, serverId: 1 })).log).toContain('QuorumPeer');
-    await api.call('lab.setStays', { labId, stays: true });
+    expect((await api.call('localEnsemble.files', { labId, serverId: 1 })).log).toContain('QuorumPeer');
+    await api.call('localEnsemble.setStays', { labId, stays: true });
     await killApp();
     expect(await running(pidsOf(java))).toBe(3);
 
     const again = await begin();
     expect(pidsOf(await labOf(again, labId))).toEqual(pidsOf(java));
-    await again.call('lab.setStays', { labId, stays: false });
+    await again.call('localEnsemble.setStays', { labId, stays: false });
     await killApp();
     await until('they have ended', async () => (await running(pidsOf(java))) === 0);
 
     const last = await begin();
-    expect(await last.call('lab.setEngine', { labId, engine: 'embedded', zookeeper: null })).toMatchObject({
+    expect(await last.call('localEnsemble.setEngine', { labId, engine: 'embedded', zookeeper: null })).toMatchObject({
       engine: 'embedded',
     });
-    const back = await last.call('lab.start', { labId });
+    const back = await last.call('localEnsemble.start', { labId });
     for (const pid of pidsOf(back)) untie.push(guardPid(pid));
     const opened = await last.call('connections.open', { profileId });
     await until('connected', async () =>

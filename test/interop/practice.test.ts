@@ -24,7 +24,7 @@ describe('practice', () => {
 
   const lastOf = (recipe: PracticeClient['recipe'], who: PracticeWho): PracticeClient | undefined =>
     app
-      .told('practice.changed')
+      .told('playground.changed')
       .at(-1)
       ?.clients.find((each) => each.recipe === recipe && each.who === who);
   const becomes = (
@@ -37,7 +37,7 @@ describe('practice', () => {
       return client?.state === state ? client : null;
     });
   const begin = (recipe: 'lock' | 'election' | 'queue' | 'service', who: PracticeWho, path: string): Promise<null> =>
-    app.call('practice.begin', { connectionId, recipe, who, path, name: who });
+    app.call('playground.begin', { connectionId, recipe, who, path, name: who });
   const children = async (path: string): Promise<number> =>
     (await app.call('node.read', { connectionId, path, watch: false })).stat.numChildren;
 
@@ -56,7 +56,7 @@ describe('practice', () => {
       waiting: [{ who: 'second' }],
     });
 
-    await app.call('practice.crash', { connectionId, recipe: 'lock', who: 'you' });
+    await app.call('playground.crash', { connectionId, recipe: 'lock', who: 'you' });
     const crashed = await becomes('lock', 'you', 'crashed');
     expect(await children('/locks/try')).toBe(2);
     const next = await becomes('lock', 'second', 'has');
@@ -64,7 +64,7 @@ describe('practice', () => {
     expect(next.fence).toBeGreaterThan(first.fence as bigint);
     await becomes('lock', 'you', 'over');
 
-    await app.call('practice.end', { connectionId, recipe: 'lock', who: 'second' });
+    await app.call('playground.end', { connectionId, recipe: 'lock', who: 'second' });
     expect(lastOf('lock', 'second')).toMatchObject({ state: 'idle', session: null });
     expect(await children('/locks/try')).toBe(0);
   });
@@ -74,7 +74,7 @@ describe('practice', () => {
     await becomes('election', 'you', 'has');
     await begin('election', 'second', '/election/try');
     await becomes('election', 'second', 'waits');
-    await app.call('practice.end', { connectionId, recipe: 'election', who: 'you' });
+    await app.call('playground.end', { connectionId, recipe: 'election', who: 'you' });
     const { node } = await becomes('election', 'second', 'has');
     const { token } = await app.call('node.deletePreview', {
       connectionId,
@@ -89,14 +89,14 @@ describe('practice', () => {
   test('a queue gives an entry to one of two, and counting loses nothing', async () => {
     await begin('queue', 'second', '/queue/try');
     await becomes('queue', 'second', 'waits');
-    await app.call('practice.put', { connectionId, who: 'you', path: '/queue/try', text: 'mail to Anna' });
+    await app.call('playground.put', { connectionId, who: 'you', path: '/queue/try', text: 'mail to Anna' });
     expect(await becomes('queue', 'second', 'has')).toMatchObject({ entry: 'mail to Anna' });
-    await app.call('practice.end', { connectionId, recipe: 'queue', who: 'second' });
+    await app.call('playground.end', { connectionId, recipe: 'queue', who: 'second' });
     expect(await children('/queue/try/entries')).toBe(0);
 
     await Promise.all(
       (['you', 'second', 'you', 'second'] as const).map((who) =>
-        app.call('practice.count', { connectionId, who, path: '/counters/try' }),
+        app.call('playground.count', { connectionId, who, path: '/counters/try' }),
       ),
     );
     expect([lastOf('counter', 'you')?.number, lastOf('counter', 'second')?.number]).toContain(4n);
@@ -109,7 +109,7 @@ describe('practice', () => {
       ttlMs: null,
       parents: false,
     });
-    await app.call('practice.count', { connectionId, who: 'you', path: '/words' });
+    await app.call('playground.count', { connectionId, who: 'you', path: '/words' });
     expect(lastOf('counter', 'you')?.failure).toMatchObject({ code: 'NotANumber' });
   });
 
@@ -118,9 +118,9 @@ describe('practice', () => {
     await becomes('service', 'you', 'has');
     const other = await app.open(`${servers.connectString}/services`, { environment: 'development' });
     expect(
-      await app.fail('practice.begin', { connectionId: other, recipe: 'lock', who: 'you', path: '/l', name: '' }),
+      await app.fail('playground.begin', { connectionId: other, recipe: 'lock', who: 'you', path: '/l', name: '' }),
     ).toMatchObject({ code: 'NotLocal' });
-    expect(await app.fail('practice.count', { connectionId: other, who: 'you', path: '/l' })).toMatchObject({
+    expect(await app.fail('playground.count', { connectionId: other, who: 'you', path: '/l' })).toMatchObject({
       code: 'NotLocal',
     });
     await app.call('connections.close', { connectionId });

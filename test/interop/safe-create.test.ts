@@ -120,7 +120,7 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
     test('the playground inherits the ACL', async () => {
       const local = await app.open(apache.connectString, { name: 'local', environment: 'local' });
       await app.call('connections.addAuth', { connectionId: local, scheme: 'digest', user: 'bob', secret: 'b' });
-      await app.call('practice.count', { connectionId: local, who: 'you', path: '/own/try/counter' });
+      await app.call('playground.count', { connectionId: local, who: 'you', path: '/own/try/counter' });
       expect([await readAcl('/own/try'), await readAcl('/own/try/counter')]).toEqual(['bob:cdrwa', 'bob:cdrwa']);
     });
   });

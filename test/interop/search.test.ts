@@ -141,30 +141,30 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
   test('an ACL for many is not written over a change of somebody else, and is undone as one', async () => {
     const acl = [{ perms: 17, id: { scheme: 'world', id: 'anyone' } }];
     const shown = async () =>
-      (await app.call('many.read', { connectionId, paths: SEVENS, part: 'acl' })).nodes.flatMap((node) =>
+      (await app.call('bulkEdit.read', { connectionId, paths: SEVENS, part: 'acl' })).nodes.flatMap((node) =>
         node.kind === 'acl' ? [{ path: node.path, aversion: node.stat.aversion, czxid: node.stat.czxid }] : [],
       );
     const perms = (): Promise<unknown> =>
       kazoo.run('result = list({zk.get_acls(path)[0][0].perms for path in args})', SEVENS);
     const nodes = await shown();
     await kazoo.setAcl(SEVENS[3]!, (await kazoo.getAcl(SEVENS[3]!)).acl);
-    expect(await app.call('many.writeAcl', { connectionId, acl, nodes })).toMatchObject({
+    expect(await app.call('bulkEdit.writeAcl', { connectionId, acl, nodes })).toMatchObject({
       written: 0,
       changed: [SEVENS[3]],
     });
-    expect(await app.call('many.writeAcl', { connectionId, acl, nodes: await shown() })).toMatchObject({
+    expect(await app.call('bulkEdit.writeAcl', { connectionId, acl, nodes: await shown() })).toMatchObject({
       written: 30,
       refused: [],
     });
     expect(await perms()).toEqual([17]);
     await undoNewest();
     expect(await perms()).toEqual([31]);
-    await app.call('many.writeAcl', {
+    await app.call('bulkEdit.writeAcl', {
       connectionId,
       acl: [{ ...acl[0]!, perms: 15 }],
       nodes: (await shown()).slice(0, 1),
     });
-    expect(await app.call('many.writeAcl', { connectionId, acl, nodes: await shown() })).toMatchObject({
+    expect(await app.call('bulkEdit.writeAcl', { connectionId, acl, nodes: await shown() })).toMatchObject({
       written: 29,
       refused: [{ code: 'NoAuth' }],
     });
@@ -194,8 +194,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
   test('a quota is enforced by the server and read by zkCli; none lies within another; its removal is undone', async () => {
     const at = { connectionId, path: '/q/a' };
     const limits = { ...NO_LIMITS, bytes: 500, countHardLimit: 2 };
-    const quotas = async () => (await app.call('quota.list', { connectionId, path: '/' })).quotas;
-    await app.call('quota.write', { ...at, limits, shown: null });
+    const quotas = async () => (await app.call('quotas.list', { connectionId, path: '/' })).quotas;
+    await app.call('quotas.write', { ...at, limits, shown: null });
     // Not by kazoo 2.8, which hangs on this answer.
     expect(JSON.stringify(await runCliOnce(group.connectString, ['create', '/q/a/c']))).toMatch(/quota has exceeded/i);
     expect(JSON.stringify(await runCliOnce(group.connectString, ['listquota', '/q/a']))).toMatch(
@@ -203,17 +203,17 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
     );
     expect(await quotas()).toMatchObject([{ path: '/q/a', limits, used: { count: 2, bytes: 0 } }]);
     for (const path of ['/q', '/q/a/b'])
-      expect((await app.fail('quota.write', { connectionId, path, limits, shown: null })).message).toContain(
+      expect((await app.fail('quotas.write', { connectionId, path, limits, shown: null })).message).toContain(
         '/q/a has a quota',
       );
-    expect((await app.fail('quota.write', { ...at, limits, shown: 1n })).code).toBe('BadVersion');
-    await app.call('quota.write', {
+    expect((await app.fail('quotas.write', { ...at, limits, shown: 1n })).code).toBe('BadVersion');
+    await app.call('quotas.write', {
       ...at,
       limits: { ...limits, countHardLimit: 3 },
       shown: (await quotas())[0]!.mzxid,
     });
     await kazoo.create('/q/a/c');
-    await app.call('quota.write', { ...at, limits: NO_LIMITS, shown: (await quotas())[0]!.mzxid });
+    await app.call('quotas.write', { ...at, limits: NO_LIMITS, shown: (await quotas())[0]!.mzxid });
     expect(await kazoo.run('result = zk.get_children("/zookeeper/quota")')).toEqual([]);
     expect(await quotas()).toEqual([]);
     await undoNewest();

@@ -29,12 +29,12 @@ const alive = (pid: number | null): boolean => {
   }
 };
 const labOf = async (labId: string): Promise<Lab> =>
-  (await app.call('lab.list', {})).find((lab) => lab.labId === labId)!;
+  (await app.call('localEnsemble.list', {})).find((lab) => lab.labId === labId)!;
 const leaderOf = async (labId: string): Promise<LabServer | undefined> =>
   (await labOf(labId)).servers.find(({ role }) => role === 'leader');
 
 test('three servers from nothing; the leader killed, the session lives on; stopped and started with their data; deleted', async () => {
-  const made = await app.call('lab.create', labOptions({ name: 'mine', servers: 3, sampleTree: true }));
+  const made = await app.call('localEnsemble.create', labOptions({ name: 'mine', servers: 3, sampleTree: true }));
   const { labId, profileId, dataDir } = made;
   expect(made).toMatchObject({ state: 'running', phase: null, failure: null });
   expect(made.servers.every(({ pid }) => alive(pid))).toBe(true);
@@ -56,7 +56,7 @@ test('three servers from nothing; the leader killed, the session lives on; stopp
   expect(kept).toMatchObject({ kind: 'listed', count: 200 });
 
   const leader = await leaderOf(labId);
-  const killed = await app.call('lab.killServer', { labId, serverId: leader!.id });
+  const killed = await app.call('localEnsemble.killServer', { labId, serverId: leader!.id });
   expect(alive(leader!.pid)).toBe(false);
   expect(killed.servers[leader!.id - 1]).toMatchObject({ state: 'killed', pid: null, role: null, failure: null });
   // Asked for by the app itself, with no view that looks.
@@ -75,40 +75,40 @@ test('three servers from nothing; the leader killed, the session lives on; stopp
   const roles = (await app.call('cluster.status', { connectionId })).servers.map(({ role, reach }) => role ?? reach);
   expect(roles.toSorted()).toEqual(['down', 'follower', 'leader']);
 
-  await app.call('lab.startServer', { labId, serverId: leader!.id });
+  await app.call('localEnsemble.startServer', { labId, serverId: leader!.id });
   const back = await until('it follows', async () =>
     (await labOf(labId)).servers.find(({ id, role }) => id === leader!.id && role === 'follower'),
   );
   expect(back.clientPort).toBe(leader!.clientPort);
 
-  const stopped = await app.call('lab.stop', { labId });
+  const stopped = await app.call('localEnsemble.stop', { labId });
   expect(stopped).toMatchObject({ state: 'stopped', connectString: made.connectString });
   expect(back.pid === null || alive(back.pid)).toBe(false);
-  const again = await app.call('lab.start', { labId });
+  const again = await app.call('localEnsemble.start', { labId });
   expect(again.connectString).toBe(made.connectString);
   await until('connected after the pause', async () => (await state()).state === 'connected');
   expect((await app.call('node.read', { connectionId, path: '/readme', watch: false })).data).toEqual(
     text('after the election'),
   );
 
-  expect(await app.fail('lab.remove', { labId, typedName: 'other' })).toMatchObject({ code: 'NameMismatch' });
+  expect(await app.fail('localEnsemble.remove', { labId, typedName: 'other' })).toMatchObject({ code: 'NameMismatch' });
   expect(existsSync(dataDir)).toBe(true);
-  await app.call('lab.remove', { labId, typedName: 'mine' });
+  await app.call('localEnsemble.remove', { labId, typedName: 'mine' });
   expect(existsSync(dataDir)).toBe(false);
   expect(again.servers.some(({ pid }) => alive(pid))).toBe(false);
   expect([
-    await app.call('lab.list', {}),
+    await app.call('localEnsemble.list', {}),
     await app.call('connections.list', {}),
     await app.call('profiles.list', {}),
   ]).toEqual([[], [], []]);
 }, 90_000);
 
 test('too few servers take no write until a majority is back', async () => {
-  const { labId, profileId } = await app.call('lab.create', labOptions({ name: null, servers: 3, sampleTree: false }));
+  const { labId, profileId } = await app.call('localEnsemble.create', labOptions({ name: null, servers: 3, sampleTree: false }));
   const { connectionId } = await app.call('connections.open', { profileId });
-  for (const serverId of [1, 2]) await app.call('lab.killServer', { labId, serverId });
+  for (const serverId of [1, 2]) await app.call('localEnsemble.killServer', { labId, serverId });
   expect((await labOf(labId)).state).toBe('noQuorum');
-  expect((await app.call('lab.start', { labId })).state).toBe('running');
+  expect((await app.call('localEnsemble.start', { labId })).state).toBe('running');
   await until('connected', async () =>
     (await app.call('connections.list', {})).some(
       (each) => each.connectionId === connectionId && each.state === 'connected',
@@ -123,12 +123,12 @@ test('too few servers take no write until a majority is back', async () => {
     ttlMs: null,
     parents: false,
   });
-  await app.call('lab.remove', { labId, typedName: 'Local ensemble' });
+  await app.call('localEnsemble.remove', { labId, typedName: 'Local ensemble' });
 }, 60_000);
 
 test('the command-line launcher opens the same directory, and not while it runs here', async () => {
   const { labId, profileId, dataDir, connectString } = await app.call(
-    'lab.create',
+    'localEnsemble.create',
     labOptions({ name: 'shared', servers: 3, sampleTree: false }),
   );
   const { connectionId } = await app.call('connections.open', { profileId });
@@ -144,11 +144,11 @@ test('the command-line launcher opens the same directory, and not while it runs 
   const tooSoon = await launch(['--dir', dataDir, '--json']).ended;
   expect([tooSoon.code, tooSoon.out]).toEqual([2, '']);
   await app.call('connections.close', { connectionId });
-  await app.call('lab.stop', { labId });
+  await app.call('localEnsemble.stop', { labId });
 
   await using launcher = launch(['--dir', dataDir, '--json']);
   expect((await launcher.ready()).connect).toBe(connectString);
-  expect((await app.fail('lab.start', { labId })).message).toContain('another program');
+  expect((await app.fail('localEnsemble.start', { labId })).message).toContain('another program');
   const elsewhere = await app.open(connectString!);
   expect((await app.call('node.read', { connectionId: elsewhere, path: '/by-the-app', watch: false })).data).toEqual(
     text('kept'),
@@ -156,6 +156,6 @@ test('the command-line launcher opens the same directory, and not while it runs 
   await app.call('connections.close', { connectionId: elsewhere });
   expect((await launcher.stop()).code).toBe(0);
 
-  expect((await app.call('lab.start', { labId })).state).toBe('running');
-  await app.call('lab.remove', { labId, typedName: 'shared' });
+  expect((await app.call('localEnsemble.start', { labId })).state).toBe('running');
+  await app.call('localEnsemble.remove', { labId, typedName: 'shared' });
 }, 60_000);

@@ -30,8 +30,8 @@ const alive = (pid: number): boolean => {
 };
 
 test('one server with the sample tree; killed, it has failed, and comes back with its data', async () => {
-  const { profileId } = await app.call('lab.create', labOptions({ sampleTree: true }));
-  const [server] = await app.call('lab.list', {});
+  const { profileId } = await app.call('localEnsemble.create', labOptions({ sampleTree: true }));
+  const [server] = await app.call('localEnsemble.list', {});
   const { labId } = server!;
   const { pid } = server!.servers[0]!;
   expect(server).toMatchObject({ state: 'running', profileId });
@@ -60,7 +60,7 @@ test('one server with the sample tree; killed, it has failed, and comes back wit
 
   process.kill(pid!, 'SIGKILL');
   const failed = await until('failed', async () =>
-    (await app.call('lab.list', {})).find(({ state }) => state === 'failed'),
+    (await app.call('localEnsemble.list', {})).find(({ state }) => state === 'failed'),
   );
   expect(failed).toMatchObject({
     servers: [{ state: 'failed', pid: null }],
@@ -68,19 +68,19 @@ test('one server with the sample tree; killed, it has failed, and comes back wit
   });
   await until('connecting', async () => (await app.call('connections.list', {}))[0]?.state === 'connecting');
 
-  const again = await app.call('lab.start', { labId });
+  const again = await app.call('localEnsemble.start', { labId });
   expect(again).toMatchObject({ state: 'running', connectString: server!.connectString });
   expect(again.servers[0]!.pid).not.toBe(pid);
   expect((await app.call('node.read', { connectionId, path: '/readme', watch: false })).data).toEqual(text('mine'));
   expect((await app.call('connections.list', {}))[0]?.state).toBe('connected');
 
-  const stopped = await app.call('lab.stop', { labId });
+  const stopped = await app.call('localEnsemble.stop', { labId });
   expect(stopped).toMatchObject({ state: 'stopped', servers: [{ pid: null }], failure: null });
   expect(alive(again.servers[0]!.pid!)).toBe(false);
   await app.call('connections.close', { connectionId });
   // Opening the connection of a stopped server starts it.
   const reopened = await app.call('connections.open', { profileId });
-  const running = await app.call('lab.list', {});
+  const running = await app.call('localEnsemble.list', {});
   expect(running[0]?.state).toBe('running');
   expect(
     (await app.call('node.stat', { connectionId: reopened.connectionId, path: '/samples/wide' }))?.stat.numChildren,
@@ -106,10 +106,10 @@ test('a server that an earlier release made, in the directory itself, still open
     }),
   };
   await using later = startApp(builtLocalServers(directory), undefined, (name) => stores[name]);
-  expect(await later.call('lab.list', {})).toMatchObject([
+  expect(await later.call('localEnsemble.list', {})).toMatchObject([
     { name: 'of old', state: 'stopped', connectString: `127.0.0.1:${port}` },
   ]);
-  const { profileId } = await later.call('lab.start', { labId: 'old' });
+  const { profileId } = await later.call('localEnsemble.start', { labId: 'old' });
   const { connectionId } = await later.call('connections.open', { profileId });
   await later.call('node.create', {
     connectionId,
@@ -123,6 +123,6 @@ test('a server that an earlier release made, in the directory itself, still open
   expect((await later.call('cluster.status', { connectionId })).servers).toMatchObject([
     { reach: 'up', role: 'standalone' },
   ]);
-  await later.call('lab.remove', { labId: 'old', typedName: 'of old' });
+  await later.call('localEnsemble.remove', { labId: 'old', typedName: 'of old' });
   expect(existsSync(dir)).toBe(false);
 }, 30_000);

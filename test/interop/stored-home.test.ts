@@ -57,7 +57,7 @@ describe('stored by commit 55e0064', () => {
 
   const ended = (jobId: string) =>
     until('the job ends', async () =>
-      (await api.call('transfer.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null),
+      (await api.call('jobs.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null),
     );
   const textAt = async (path: string): Promise<string> =>
     new TextDecoder().decode((await api.call('node.read', { connectionId, path, watch: false })).data ?? undefined);
@@ -87,7 +87,7 @@ describe('stored by commit 55e0064', () => {
   ])('its export %s is equal to what it was made of', async (file, path) => {
     const a = { kind: 'file', file: join(samples('55e0064'), file), below: '' } as const;
     const work = { kind: 'compare', a, b: { kind: 'live', connectionId, path }, ephemerals: false, acl: true } as const;
-    const { counts, state } = await ended((await api.call('transfer.read', { work, dryRun: false })).jobId);
+    const { counts, state } = await ended((await api.call('jobs.read', { work, dryRun: false })).jobId);
     expect({ state, ...counts }).toMatchObject({ state: 'done', create: 0, change: 0, remove: 0, fail: 0 });
     expect(counts.same).toBeGreaterThan(5);
   });

@@ -31,7 +31,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', (
 
   const ended = (app: RealApp, jobId: string): Promise<TransferJob> =>
     until('the job ends', async () =>
-      (await app.call('transfer.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null),
+      (await app.call('jobs.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null),
     );
   const taking = { ephemerals: false, acl: true };
 
@@ -205,19 +205,19 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       compression: 'none',
       overwriteFile: false,
     };
-    const exported = await app.call('transfer.read', { work: exportWork, dryRun: false });
+    const exported = await app.call('jobs.read', { work: exportWork, dryRun: false });
     expect(await ended(app, exported.jobId)).toMatchObject({ state: 'done', nodes: 211, changed: 0 });
-    expect(await app.call('transfer.fileInfo', { file })).toMatchObject({ format: 'zooscope', root: '/round' });
+    expect(await app.call('files.info', { file })).toMatchObject({ format: 'zooscope', root: '/round' });
 
     await other.set('/round/n3/leaf-3', 'changed');
     await other.delete('/round/n4/leaf-4');
     await other.create('/round/new', 'extra');
     const a = { kind: 'live', connectionId, path: '/round' } as const;
     const b = { kind: 'file', file, below: '' } as const;
-    const compared = await app.call('transfer.read', { work: { kind: 'compare', a, b, ...taking }, dryRun: false });
+    const compared = await app.call('jobs.read', { work: { kind: 'compare', a, b, ...taking }, dryRun: false });
     const comparison = await ended(app, compared.jobId);
     expect(comparison).toMatchObject({ state: 'done', counts: { create: 1, change: 1, remove: 1 } });
-    const { items } = await app.call('transfer.items', {
+    const { items } = await app.call('jobs.items', {
       jobId: comparison.jobId,
       actions: ['create', 'change', 'remove'],
       from: 0,
@@ -228,7 +228,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       'create n4/leaf-4',
       'remove new',
     ]);
-    const difference = await app.call('transfer.difference', { jobId: comparison.jobId, path: 'n3/leaf-3' });
+    const difference = await app.call('jobs.difference', { jobId: comparison.jobId, path: 'n3/leaf-3' });
     expect([difference.a?.data, difference.b?.data]).toEqual([text('changed'), text('value 3')]);
 
     const write: AnyTransferWork = {
@@ -241,13 +241,13 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       removeExtra: true,
       only: null,
     };
-    const preview = await ended(app, (await app.call('transfer.read', { work: write, dryRun: true })).jobId);
+    const preview = await ended(app, (await app.call('jobs.read', { work: write, dryRun: true })).jobId);
     expect(preview.counts).toMatchObject({ create: 1, change: 1, remove: 1 });
     expect((await other.get('/round/n3/leaf-3')).data.toString()).toBe('changed');
     const imported = await ended(
       app,
       (
-        await app.call('transfer.write', {
+        await app.call('jobs.write', {
           connectionId,
           work: write,
           previewId: preview.jobId,
@@ -287,14 +287,14 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       removeExtra: false,
       only: null,
     };
-    const { jobId } = await first.call('transfer.write', {
+    const { jobId } = await first.call('jobs.write', {
       connectionId,
       work,
       previewId: null,
       nodesPerSecondMax: 100,
     });
     await until('some are copied', () =>
-      first.told('transfer.job').find((job) => job.jobId === jobId && job.nodes > 20),
+      first.told('jobs.changed').find((job) => job.jobId === jobId && job.nodes > 20),
     );
     // As a crash would leave it: what the disk had at this moment, and nothing written down at the end.
     const disk = new Map([...transfer.jobs.files].map(([name, lines]) => [name, [...lines]]));
@@ -303,11 +303,11 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     for (const [name, lines] of disk) transfer.jobs.files.set(name, lines);
 
     await using second = startApp(fakeLocalServers(), transfer, stores);
-    expect((await second.call('transfer.list', {})).find((job) => job.jobId === jobId)).toMatchObject({
+    expect((await second.call('jobs.list', {})).find((job) => job.jobId === jobId)).toMatchObject({
       state: 'interrupted',
       resumable: true,
     });
-    await second.call('transfer.control', { jobId, action: 'resume' });
+    await second.call('jobs.control', { jobId, action: 'resume' });
     expect(await ended(second, jobId)).toMatchObject({ state: 'done', counts: { fail: 0, leave: 0 } });
     const again = (await second.call('connections.list', {}))[0]!.connectionId;
     const from = await snapshot(second, again, '/long');
@@ -333,7 +333,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     };
     const set = await ended(
       app,
-      (await app.call('transfer.write', { connectionId, work: setAcl, previewId: null, nodesPerSecondMax: null }))
+      (await app.call('jobs.write', { connectionId, work: setAcl, previewId: null, nodesPerSecondMax: null }))
         .jobId,
     );
     expect(set).toMatchObject({ state: 'done', counts: { change: 51, fail: 0 } });
@@ -363,7 +363,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     };
     const moved = await ended(
       app,
-      (await app.call('transfer.write', { connectionId, work: move, previewId: null, nodesPerSecondMax: null })).jobId,
+      (await app.call('jobs.write', { connectionId, work: move, previewId: null, nodesPerSecondMax: null })).jobId,
     );
     expect(moved).toMatchObject({ state: 'done', counts: { create: 51, fail: 0, leave: 0 } });
     expect(await other.exists('/rights-below')).toBeNull();
@@ -397,10 +397,10 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       compression: 'none',
       overwriteFile: false,
     });
-    expect((await app.fail('transfer.read', { work: exportTo('relative.jsonl') as never, dryRun: false })).code).toBe(
+    expect((await app.fail('jobs.read', { work: exportTo('relative.jsonl') as never, dryRun: false })).code).toBe(
       'BadFileName',
     );
-    const nowhere = await app.call('transfer.read', {
+    const nowhere = await app.call('jobs.read', {
       work: {
         kind: 'compare',
         a: { kind: 'file', file: '/nowhere', below: '' },
@@ -423,7 +423,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       removeExtra: false,
       only: null,
     };
-    const refused = await app.call('transfer.write', {
+    const refused = await app.call('jobs.write', {
       connectionId,
       work: intoItself,
       previewId: null,
@@ -440,7 +440,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     for (let i = 0; i < 4; i++)
       running.push(
         (
-          await app.call('transfer.write', {
+          await app.call('jobs.write', {
             connectionId,
             work: slow(i) as never,
             previewId: null,
@@ -449,13 +449,13 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
         ).jobId,
       );
     expect(
-      await app.fail('transfer.write', { connectionId, work: slow(4) as never, previewId: null, nodesPerSecondMax: 5 }),
+      await app.fail('jobs.write', { connectionId, work: slow(4) as never, previewId: null, nodesPerSecondMax: 5 }),
     ).toMatchObject({ code: 'TooManyJobs', reason: { key: 'reason.limit.jobs', params: { most: 4 } } });
-    expect((await app.fail('transfer.control', { jobId: running[0]!, action: 'forget' })).code).toBe('JobRuns');
-    for (const jobId of running) await app.call('transfer.control', { jobId, action: 'cancel' });
+    expect((await app.fail('jobs.control', { jobId: running[0]!, action: 'forget' })).code).toBe('JobRuns');
+    for (const jobId of running) await app.call('jobs.control', { jobId, action: 'cancel' });
     for (const jobId of running) expect(await ended(app, jobId)).toMatchObject({ state: 'cancelled', resumable: true });
-    await app.call('transfer.control', { jobId: running[0]!, action: 'forget' });
-    expect((await app.fail('transfer.control', { jobId: running[0]!, action: 'resume' })).code).toBe('UnknownJob');
+    await app.call('jobs.control', { jobId: running[0]!, action: 'forget' });
+    expect((await app.fail('jobs.control', { jobId: running[0]!, action: 'resume' })).code).toBe('UnknownJob');
   });
 
   test('a read-only connection is written to by no job, in whatever place', async () => {
@@ -471,11 +471,11 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       policy: 'stop',
     };
     expect(
-      (await app.fail('transfer.write', { connectionId, work: move, previewId: null, nodesPerSecondMax: null })).code,
+      (await app.fail('jobs.write', { connectionId, work: move, previewId: null, nodesPerSecondMax: null })).code,
     ).toBe('ReadOnlyConnection');
     const remove: AnyTransferWork = { kind: 'delete', connectionId: readOnly, path: '/save', ...taking };
     expect(
-      (await app.fail('transfer.write', { connectionId, work: remove, previewId: null, nodesPerSecondMax: null })).code,
+      (await app.fail('jobs.write', { connectionId, work: remove, previewId: null, nodesPerSecondMax: null })).code,
     ).toBe('InvalidParams');
     expect(await other.exists('/save')).not.toBeNull();
   });

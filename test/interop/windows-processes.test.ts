@@ -44,17 +44,17 @@ describeWith(['wine'], 'child processes on Node for Windows', () => {
   test('serve delivers the UI, and only the server that is set to keep running survives a crash', async () => {
     const first = await serve();
     expect(first.html).toContain('<script');
-    const kept = await first.api.call('lab.create', labOptions({ name: 'kept', stays: true }));
-    const temporary = await first.api.call('lab.create', labOptions({ name: 'temporary' }));
+    const kept = await first.api.call('localEnsemble.create', labOptions({ name: 'kept', stays: true }));
+    const temporary = await first.api.call('localEnsemble.create', labOptions({ name: 'temporary' }));
     await first.kill();
     await until('the guard ends the other server', async () => !(await isListening(temporary)), WITHIN_MS);
     expect(await isListening(kept)).toBe(true);
 
     // Wine has no PowerShell, so this also covers a computer whose policy blocks it.
     const { api } = await serve();
-    const found = (await api.call('lab.list', {})).find(({ labId }) => labId === kept.labId);
+    const found = (await api.call('localEnsemble.list', {})).find(({ labId }) => labId === kept.labId);
     expect(found).toMatchObject({ state: 'running', servers: [{ pid: kept.servers[0]!.pid }] });
-    expect(await api.call('lab.stop', { labId: kept.labId })).toMatchObject({ state: 'stopped', failure: null });
+    expect(await api.call('localEnsemble.stop', { labId: kept.labId })).toMatchObject({ state: 'stopped', failure: null });
     expect(await isListening(kept)).toBe(false);
   });
 

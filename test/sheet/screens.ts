@@ -70,22 +70,22 @@ const chooseAll: Step = ({ page }) => page.getByRole('checkbox', { name: en.comm
 export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly Step[]>>>> = {
   views: {
     overview: [run(view.overview.show), see('holds it')],
-    health: [run(view.health.show), press(en.monitoring.checkup.run), see(/^Of \d+ points/)],
-    rules: [press(en.monitoring.rules.open), see(en.monitoring.rules.about)],
+    health: [run(view.health.show), press(en.health.checkup.run), see(/^Of \d+ points/)],
+    rules: [press(en.health.rules.open), see(en.health.rules.about)],
     sessions: [run(view.sessions.show), firstRow],
     locks: [run(view.locks.show), firstRow],
     services: [run(view.services.show), firstRow],
     register: [press(en.services.register.open)],
     configuration: [run(view.configuration.show), firstRow],
     space: [run(view.space.show), see(en.space.tables.subtrees)],
-    products: [run(view.products.show), see(en.lens.own)],
-    product: [firstRow, see(en.lens.whatToDo)],
+    products: [run(view.products.show), see(en.lenses.own)],
+    product: [firstRow, see(en.lenses.whatToDo)],
   },
   search: {
     start: [run(view.search.show), see(en.search.oftenAsked)],
     nothing: search('nowhere'),
     hits: [...search('value true'), chooseAll],
-    change: [press(en.many.changeValues), fill(en.many.replace.value, 'false')],
+    change: [press(en.bulkEdit.changeValues), fill(en.bulkEdit.replace.value, 'false')],
   },
   node: {
     children: [open('/samples'), see('binary')],
@@ -138,7 +138,7 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
     cluster: [run(view.cluster.show)],
     requests: [run(view.requests.show)],
     console: [run(view.console.show), fill(en.console.input, 'ls /config/app'), key('Enter')],
-    practice: [run(view.practice.show), press(en.practice.begin.lock)],
+    practice: [run(view.practice.show), press(en.playground.begin.lock)],
     closed: [run(command.togglePanel)],
   },
   pages: {
@@ -185,6 +185,6 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
     protocols: [run(view.comparisons.show), see(en.comparisons.names.paxos)],
     locks: [pick(en.comparisons.locks.name)],
     closed: [run(view.lab.show)],
-    open: [press(en.stage.open), see('3 of 3 servers serve')],
+    open: [press(en.lab.open), see('3 of 3 servers serve')],
   },
 };

@@ -22,7 +22,7 @@ async function setUp(znodes: Readonly<Record<string, string>>) {
   const undo = async (operationId: string, indexes: number[] | null = null, conflicts: Conflicts = 'leave') => {
     const job = await world.call('history.undo', { connectionId, operationId, indexes, conflicts });
     const { jobId } = await world.awaitJob(job);
-    const { items } = await world.call('transfer.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 100 });
+    const { items } = await world.call('jobs.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 100 });
     return items.map(({ path, reason }) => `${path} ${reason}`.trim());
   };
   return { world, create, newest, undo, paths: () => [...world.tree.keys()].filter((path) => path.startsWith('/t')) };

@@ -22,7 +22,7 @@ const world = new WeekWorld();
 
 async function jobDone(window: AppWindow, { jobId }: TransferJob): Promise<void> {
   await world.pass(3 * SECOND);
-  expect((await window.call('transfer.list', {})).find((job) => job.jobId === jobId)?.state).toBe('done');
+  expect((await window.call('jobs.list', {})).find((job) => job.jobId === jobId)?.state).toBe('done');
 }
 
 async function connected(window: AppWindow, connectionId: string): Promise<void> {
@@ -45,7 +45,7 @@ async function look(window: AppWindow, connectionId: string, path: string): Prom
   await window.call('sessions.list', { connectionId, anew: true });
   await window.call('coordination.find', { connectionId, path });
   await window.call('lenses.find', { connectionId, below: null });
-  await window.call('monitoring.check', { connectionId });
+  await window.call('health.check', { connectionId });
 }
 
 /** On nodes of its own, which are gone afterwards. */
@@ -79,7 +79,7 @@ async function work(window: AppWindow, connectionId: string, path: string): Prom
   const file = '/exports/week.jsonl';
   await jobDone(
     window,
-    await window.call('transfer.read', {
+    await window.call('jobs.read', {
       work: { kind: 'export', ...top, ...TAKING, file, compression: 'none', overwriteFile: true },
       dryRun: false,
     }),
@@ -119,7 +119,7 @@ test('a week of use leaves no growth of timers, connections, files or memory', a
   const { connectionId } = await window.call('connections.open', { profileId: await save('standing') });
   const passing = await save('passing');
   await window.call('watches.add', { connectionId, path: '/', kind: 'recursive' });
-  await window.call('monitoring.saveRules', { connectionId, rules: 'probe on' });
+  await window.call('health.saveRules', { connectionId, rules: 'probe on' });
 
   const liveDays = async (from: number, to: number) => {
     for (let visit = from * VISITS_A_DAY; visit < to * VISITS_A_DAY; visit++)

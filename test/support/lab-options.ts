@@ -1,4 +1,4 @@
-/** What `lab.create` takes, and the local servers of this machine as tests run them. */
+/** What `localEnsemble.create` takes, and the local servers of this machine as tests run them. */
 
 import { join } from 'node:path';
 import type { LabOptions } from '../../src/features/local-ensemble/contract.ts';

@@ -204,7 +204,7 @@ export type ExportFileInfo = v.InferOutput<typeof ExportFileInfo>;
 
 export const transferCommands = {
   /** Starts an export, a comparison, or a dry run of anything: nothing is written to an ensemble. */
-  'transfer.read': command(
+  'jobs.read': command(
     'read',
     v.object({ work: TransferWork, dryRun: v.boolean(), nodesPerSecondMax: v.optional(v.nullable(v.number())) }),
     TransferJob,
@@ -213,7 +213,7 @@ export const transferCommands = {
    * Starts a job that writes to the ensemble of `connectionId` (the work's own). A move's source must be writable, too.
    * `previewId`: the dry run that was shown; where the server has changed since, the policy decides node by node.
    */
-  'transfer.write': command(
+  'jobs.write': command(
     'write',
     v.object({
       connectionId: v.string(),
@@ -224,9 +224,9 @@ export const transferCommands = {
     TransferJob,
   ),
   /** Running ones first, then by their start, newest first. */
-  'transfer.list': command('read', v.object({}), v.array(TransferJob)),
+  'jobs.list': command('read', v.object({}), v.array(TransferJob)),
   /** A page of a job's report or preview, in the order of the tree; `actions` null for all. `cutAt`: the job had more items than so many, which are kept. */
-  'transfer.items': command(
+  'jobs.items': command(
     'read',
     v.object({
       jobId: v.string(),
@@ -237,38 +237,38 @@ export const transferCommands = {
     v.object({ items: v.array(TransferItem), total: Count, cutAt: v.optional(Count) }),
   ),
   /** Both sides of one node of a comparison, or of a preview (a: what is written, b: what stands there), read now. */
-  'transfer.difference': command(
+  'jobs.difference': command(
     'read',
     v.object({ jobId: v.string(), path: v.string() }),
     v.object({ a: v.nullable(TransferNode), b: v.nullable(TransferNode) }),
   ),
   /** `resume`: a paused one goes on; a stopped, cancelled or interrupted one, too, with the connections named where they are not open. */
-  'transfer.control': command(
+  'jobs.control': command(
     'admin',
     v.object({ jobId: v.string(), action: v.picklist(['pause', 'resume', 'cancel', 'forget']) }),
     v.object({}),
   ),
-  'transfer.setRate': command(
+  'jobs.setRate': command(
     'admin',
     v.object({ jobId: v.string(), nodesPerSecondMax: v.nullable(v.number()) }),
     v.object({}),
   ),
   /** A file that does not exist yet, in the folder for exports, named after the node. */
-  'transfer.suggestFile': command(
+  'files.suggestName': command(
     'read',
     v.object({ connectionId: v.string(), path: ZPath }),
     v.object({ file: v.string() }),
   ),
   /** The exports of the folder for exports, newest first; at most 200. */
-  'transfer.files': command(
+  'files.list': command(
     'read',
     v.object({}),
     v.object({ folder: v.string(), files: v.array(v.object({ file: v.string(), bytes: Count, atMs: v.number() })) }),
   ),
   /** Reads the beginning of an export. @throws UsageError BadExport, FileFailed */
-  'transfer.fileInfo': command('read', v.object({ file: v.string() }), ExportFileInfo),
+  'files.info': command('read', v.object({ file: v.string() }), ExportFileInfo),
   /** The system's own dialog. `supported` false where the host has none (a browser): then a path is typed. */
-  'transfer.chooseFile': command(
+  'files.choose': command(
     'admin',
     v.object({ mode: v.picklist(['open', 'folder', 'save']), suggested: v.nullable(v.string()) }),
     v.object({
@@ -281,8 +281,8 @@ export const transferCommands = {
 };
 
 export const transferEvents = {
-  'transfer.job': TransferJob,
-  'transfer.forgotten': v.object({ jobId: v.string() }),
+  'jobs.changed': TransferJob,
+  'jobs.forgotten': v.object({ jobId: v.string() }),
 };
 
 export type JobKind = Exclude<AnyTransferWork['kind'], 'write'> | 'import' | 'copy' | 'putBack';

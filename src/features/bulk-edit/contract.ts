@@ -47,7 +47,7 @@ export type ValuesOutcome = v.InferOutput<typeof ValuesOutcome>;
 
 export const manyCommands = {
   /** One request for each node, a few at a time. `identities` of the session, as in `acl.read`. Cancellable. */
-  'many.read': command(
+  'bulkEdit.read': command(
     'read',
     v.object({ connectionId: v.string(), paths: upToMany(ZPath), part: v.picklist(['value', 'acl']) }),
     v.object({ nodes: v.array(OneOfMany), identities: v.nullable(v.array(v.string())) }),
@@ -56,7 +56,7 @@ export const manyCommands = {
    * Writes all in one transaction, or in several where they are too large for one. Each carries the version that was shown, and
    * is kept in History before; there they are one operation.
    */
-  'many.writeValues': command(
+  'bulkEdit.writeValues': command(
     'write',
     v.object({ connectionId: v.string(), changes: upToMany(ValueChange) }),
     ValuesOutcome,
@@ -65,7 +65,7 @@ export const manyCommands = {
    * Gives all one ACL, as one operation of History. A `multi` cannot hold `setACL`: nothing is written when one of them is not
    * as it was shown, and one that is refused after that is left while the others are written.
    */
-  'many.writeAcl': command(
+  'bulkEdit.writeAcl': command(
     'write',
     v.object({
       connectionId: v.string(),

@@ -122,9 +122,9 @@ export type Checkup = v.InferOutput<typeof Checkup>;
 const connectionId = v.string();
 
 export const monitoringCommands = {
-  'monitoring.state': command('read', v.object({ connectionId }), MonitorState),
+  'health.state': command('read', v.object({ connectionId }), MonitorState),
   /** From what is kept; no server is asked. */
-  'monitoring.span': command(
+  'health.span': command(
     'read',
     v.object({
       connectionId,
@@ -134,16 +134,16 @@ export const monitoringCommands = {
     }),
     HealthSpan,
   ),
-  'monitoring.check': command('read', v.object({ connectionId }), Checkup),
+  'health.check': command('read', v.object({ connectionId }), Checkup),
   /** Replaces the rules of a saved connection. One that is read-only runs no probe, whatever they say. */
-  'monitoring.saveRules': command('admin', v.object({ connectionId, rules: v.string() }), v.null()),
+  'health.saveRules': command('admin', v.object({ connectionId, rules: v.string() }), v.null()),
   /** Sends a test to the receivers of these rules. Gives what failed, in English. */
-  'monitoring.testDelivery': command('admin', v.object({ connectionId, rules: v.string() }), v.array(v.string())),
+  'health.testDelivery': command('admin', v.object({ connectionId, rules: v.string() }), v.array(v.string())),
   /** `forMs` 0 ends a silence. */
-  'monitoring.silence': command('admin', v.object({ connectionId, key: v.string(), forMs: Count }), v.null()),
+  'health.silence': command('admin', v.object({ connectionId, key: v.string(), forMs: Count }), v.null()),
 };
 
 export const monitoringEvents = {
-  'monitoring.changed': MonitorState,
-  'monitoring.news': v.object({ connectionId, desktop: v.boolean(), news: AlarmNews }),
+  'health.changed': MonitorState,
+  'health.news': v.object({ connectionId, desktop: v.boolean(), news: AlarmNews }),
 };

@@ -47,17 +47,17 @@ const labId = v.string();
 
 export const stageCommands = {
   /** Starts the servers again, behind the proxy. */
-  'stage.open': command('admin', v.object({ labId }), v.null()),
+  'lab.open': command('admin', v.object({ labId }), v.null()),
   /** Starts them again as they were. */
-  'stage.close': command('admin', v.object({ labId }), v.null()),
+  'lab.close': command('admin', v.object({ labId }), v.null()),
   /** How it stands, and the events after one. null: it is not open. */
-  'stage.read': command(
+  'lab.read': command(
     'read',
     v.object({ labId, after: v.number() }),
     v.nullable(v.object({ state: StageState, events: v.array(Event) })),
   ),
   /** Runs a script to its end, or to the line that fails. It cannot start programs. */
-  'stage.run': command('admin', v.object({ labId, script: v.string() }), v.null()),
+  'lab.run': command('admin', v.object({ labId, script: v.string() }), v.null()),
   /** Undoes all faults and removes what a walkthrough left. @param walkthrough another one begins */
-  'stage.reset': command('admin', v.object({ labId, walkthrough: v.boolean() }), v.null()),
+  'lab.reset': command('admin', v.object({ labId, walkthrough: v.boolean() }), v.null()),
 };

@@ -99,42 +99,42 @@ const LabRef = v.object({ labId: v.string() });
 const LabServerRef = v.object({ labId: v.string(), serverId: Count });
 
 export const labCommands = {
-  'lab.list': command('read', v.object({}), v.array(Lab)),
+  'localEnsemble.list': command('read', v.object({}), v.array(Lab)),
   /**
    * Makes servers (directories, zoo.cfg, myid; the sample tree when asked), starts them, saves a profile for them.
-   * Resolves when a write has succeeded; how far it is comes by `lab.changed`.
+   * Resolves when a write has succeeded; how far it is comes by `localEnsemble.changed`.
    */
-  'lab.create': command('admin', LabOptions, Lab),
+  'localEnsemble.create': command('admin', LabOptions, Lab),
   /** Looks for Java and for Apache ZooKeeper. @param zookeeper a folder of a person's choice */
-  'lab.findApache': command('read', v.object({ zookeeper: v.nullable(Folder) }), ApacheFound),
+  'localEnsemble.findApache': command('read', v.object({ zookeeper: v.nullable(Folder) }), ApacheFound),
   /** Whether its servers go on when the app ends. Counts at once, also for those that run. */
-  'lab.setStays': command('admin', v.object({ labId: v.string(), stays: v.boolean() }), Lab),
+  'localEnsemble.setStays': command('admin', v.object({ labId: v.string(), stays: v.boolean() }), Lab),
   /** Whose servers run on its files from now on; refused while one runs. */
-  'lab.setEngine': command(
+  'localEnsemble.setEngine': command(
     'admin',
     v.object({ labId: v.string(), engine: v.picklist(LAB_ENGINES), zookeeper: v.nullable(Folder) }),
     Lab,
   ),
   /** Starts every server that does not run. Resolves when a write has succeeded. */
-  'lab.start': command('admin', LabRef, Lab),
-  'lab.stop': command('admin', LabRef, Lab),
+  'localEnsemble.start': command('admin', LabRef, Lab),
+  'localEnsemble.stop': command('admin', LabRef, Lab),
   /** Resolves when it listens; it may still have to find the leader. */
-  'lab.startServer': command('admin', LabServerRef, Lab),
-  'lab.stopServer': command('admin', LabServerRef, Lab),
+  'localEnsemble.startServer': command('admin', LabServerRef, Lab),
+  'localEnsemble.stopServer': command('admin', LabServerRef, Lab),
   /** SIGKILL, as a crash or an operator would. */
-  'lab.killServer': command('admin', LabServerRef, Lab),
+  'localEnsemble.killServer': command('admin', LabServerRef, Lab),
   /** Stops it and starts it again. */
-  'lab.restartServer': command('admin', LabServerRef, Lab),
+  'localEnsemble.restartServer': command('admin', LabServerRef, Lab),
   /** SIGSTOP: it does nothing, as in a long garbage collection; its connections stay. */
-  'lab.pauseServer': command('admin', LabServerRef, Lab),
+  'localEnsemble.pauseServer': command('admin', LabServerRef, Lab),
   /** SIGCONT. */
-  'lab.resumeServer': command('admin', LabServerRef, Lab),
+  'localEnsemble.resumeServer': command('admin', LabServerRef, Lab),
   /** Its configuration and the end of its log. */
-  'lab.files': command('read', LabServerRef, LabFiles),
+  'localEnsemble.files': command('read', LabServerRef, LabFiles),
   /** Stops it, closes its connections, and removes it with its data and its profile. `typedName` has to be its name. */
-  'lab.remove': command('admin', v.object({ labId: v.string(), typedName: v.string() }), v.null()),
-  /** Starts or stops asking the servers for their roles; the answers come by `lab.changed`. */
-  'lab.watch': command('read', v.object({ on: v.boolean() }), v.null()),
+  'localEnsemble.remove': command('admin', v.object({ labId: v.string(), typedName: v.string() }), v.null()),
+  /** Starts or stops asking the servers for their roles; the answers come by `localEnsemble.changed`. */
+  'localEnsemble.watch': command('read', v.object({ on: v.boolean() }), v.null()),
 };
 
-export const labEvents = { 'lab.changed': Lab, 'lab.removed': LabRef };
+export const labEvents = { 'localEnsemble.changed': Lab, 'localEnsemble.removed': LabRef };

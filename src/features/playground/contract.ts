@@ -52,29 +52,29 @@ const One = v.object({ ...ConnectionRef.entries, who: v.picklist(PRACTICE_CLIENT
 export const LASTING_RECIPES = ['lock', 'election', 'queue', 'service'] as const;
 const Taker = v.object({ ...One.entries, recipe: v.picklist(LASTING_RECIPES) });
 
-/** Each is refused unless the connection is marked as local. What follows, failures too, is told by `practice.changed`. */
+/** Each is refused unless the connection is marked as local. What follows, failures too, is told by `playground.changed`. */
 export const practiceCommands = {
-  'practice.list': command('read', ConnectionRef, v.array(PracticeClient)),
+  'playground.list': command('read', ConnectionRef, v.array(PracticeClient)),
   /** Asks for the lock, stands for election, takes an entry, registers. `name` stands in its node, for people who look. */
-  'practice.begin': command(
+  'playground.begin': command(
     'write',
     v.object({ ...Taker.entries, path: ZPath, name: v.pipe(v.string(), v.maxLength(100)) }),
     v.null(),
   ),
   /** Gives it back, withdraws, is done with the entry; one that waits waits no more. Its session ends. */
-  'practice.end': command('write', Taker, v.null()),
+  'playground.end': command('write', Taker, v.null()),
   /** Drops its connection without a goodbye. */
-  'practice.crash': command('write', Taker, v.null()),
+  'playground.crash': command('write', Taker, v.null()),
   /** Puts an entry into a queue. */
-  'practice.put': command(
+  'playground.put': command(
     'write',
     v.object({ ...One.entries, path: ZPath, text: v.pipe(v.string(), v.maxLength(1_000)) }),
     v.null(),
   ),
   /** Adds 1 to a counter. */
-  'practice.count': command('write', v.object({ ...One.entries, path: ZPath }), v.null()),
+  'playground.count': command('write', v.object({ ...One.entries, path: ZPath }), v.null()),
 };
 
 export const practiceEvents = {
-  'practice.changed': v.object({ connectionId: v.string(), clients: v.array(PracticeClient) }),
+  'playground.changed': v.object({ connectionId: v.string(), clients: v.array(PracticeClient) }),
 };

@@ -23,13 +23,13 @@ export type Quota = v.InferOutput<typeof Quota>;
 
 export const quotaCommands = {
   /** Those above, at and below a path. `more`: it stopped at its bound. */
-  'quota.list': command(
+  'quotas.list': command(
     'read',
     v.object({ connectionId: v.string(), path: ZPath }),
     v.object({ quotas: v.array(Quota), more: v.boolean() }),
   ),
   /** In one transaction; without any limit the quota goes. `shown`: its `mzxid`, null for none; if it has another: BadVersion. */
-  'quota.write': command(
+  'quotas.write': command(
     'write',
     v.object({ connectionId: v.string(), path: ZPath, limits: QuotaLimits, shown: v.nullable(Id64) }),
     v.null(),

@@ -29,8 +29,8 @@ export function followJobs(door: CallDoor, tell: (now: Jobs, before: Jobs) => vo
   };
   door.onEvent((name, payload) => {
     const { jobId } = payload as TransferJob;
-    if (name === 'transfer.job') move(new Map(jobs).set(jobId, payload as TransferJob));
-    else if (name === 'transfer.forgotten') move(new Map([...jobs].filter(([id]) => id !== jobId)));
+    if (name === 'jobs.changed') move(new Map(jobs).set(jobId, payload as TransferJob));
+    else if (name === 'jobs.forgotten') move(new Map([...jobs].filter(([id]) => id !== jobId)));
   });
   return () => jobs;
 }

@@ -48,7 +48,7 @@ function inConsole(world: UndoWorld, title: string, promised: Promised): Operati
 function asJob(world: UndoWorld, title: string, promised: Promised, work: TransferWork): Operation {
   return inWindow(`${title} (job)`, promised, async () => {
     const params = { connectionId: world.connectionId, work, previewId: null, nodesPerSecondMax: null };
-    const { state, counts } = await world.awaitJob(await world.call('transfer.write', params));
+    const { state, counts } = await world.awaitJob(await world.call('jobs.write', params));
     return state === 'done' && counts.leave + counts.fail === 0;
   });
 }
@@ -115,7 +115,7 @@ const WINDOW_OPERATIONS: Record<string, OperationFactory> = {
         const { version, shown } = await readStat(world, path);
         changes.push({ path, data: text(data), version, shown });
       }
-      const { written } = await world.call('many.writeValues', { connectionId: world.connectionId, changes });
+      const { written } = await world.call('bulkEdit.writeValues', { connectionId: world.connectionId, changes });
       return written === values.length;
     });
   },
@@ -126,7 +126,7 @@ const WINDOW_OPERATIONS: Record<string, OperationFactory> = {
       const nodes = [];
       for (const path of paths) nodes.push({ path, ...(await readStat(world, path)) });
       const params = { connectionId: world.connectionId, acl: toAcl(acl), nodes };
-      return (await world.call('many.writeAcl', params)).written === paths.length;
+      return (await world.call('bulkEdit.writeAcl', params)).written === paths.length;
     });
   },
   quota(world, choices) {
@@ -134,8 +134,8 @@ const WINDOW_OPERATIONS: Record<string, OperationFactory> = {
     const path = choices.pick(['/t/a', '/t/b']);
     const limits = { count: choices.pick([null, 500, 600]), bytes: null, countHardLimit: null, byteHardLimit: null };
     return inWindow(`quota ${path} ${limits.count}`, [], async () => {
-      const shown = (await world.call('quota.list', { connectionId, path })).quotas[0]?.mzxid ?? null;
-      await world.call('quota.write', { connectionId, path, limits, shown });
+      const shown = (await world.call('quotas.list', { connectionId, path })).quotas[0]?.mzxid ?? null;
+      await world.call('quotas.write', { connectionId, path, limits, shown });
       return true;
     });
   },

@@ -96,7 +96,7 @@ class Scenario {
     }
     const target = { connectionId: world.connectionId, path: '/t', ephemerals: false, acl: true };
     const work = { kind: 'export', ...target, file: EXPORT_FILE, compression: 'none', overwriteFile: true } as const;
-    await world.awaitJob(await world.call('transfer.read', { work, dryRun: false }));
+    await world.awaitJob(await world.call('jobs.read', { work, dryRun: false }));
     for (const kind of ['setData', 'setAcl', 'delete', 'createChild'] as const) {
       await this.#interfere(kind, choices.path(world.tree));
     }
@@ -154,7 +154,7 @@ class Scenario {
     const params = { connectionId: world.connectionId, operationId, indexes: null, conflicts: 'leave' } as const;
     const { jobId, state, counts, work } = await world.awaitJob(await world.call('history.undo', params));
     if (state !== 'done' || work.kind !== 'undo') throw new Error(`the undo job ended as ${state}`);
-    const { items } = await world.call('transfer.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 1_000 });
+    const { items } = await world.call('jobs.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 1_000 });
     for (const { path, reason } of items) {
       addReason(report, path === '' ? work.path : joinPath(work.path, path), reason ?? '');
     }

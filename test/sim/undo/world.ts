@@ -84,7 +84,7 @@ export class UndoWorld {
     const services = createServices({ ...fakes, clock, transfer, transport: this.#network.transportFor('app') });
     this.#dispatcher = createDispatcher(services);
     this.#dispatcher.onEvent((name, payload) => {
-      if (name === 'transfer.job') this.#jobs.set((payload as TransferJob).jobId, payload as TransferJob);
+      if (name === 'jobs.changed') this.#jobs.set((payload as TransferJob).jobId, payload as TransferJob);
       if (name === 'console.output') this.#onConsoleOutput(payload as EventPayload<'console.output'>);
     });
     this.other = connectZooKeeper({

@@ -25,7 +25,7 @@ async function monitored(draft: Partial<ProfileDraft> = {}) {
   }
   const connectionId = await h.open({ name: 'orders', connectString: 'zk-1:2181,zk-2:2181,zk-3:2181', ...draft });
   async function check() {
-    const [{ points }] = await Promise.all([h.call('monitoring.check', { connectionId }), h.clock.advance(2_000)]);
+    const [{ points }] = await Promise.all([h.call('health.check', { connectionId }), h.clock.advance(2_000)]);
     return {
       titles: points.flatMap(({ findings }) => findings.map((each) => findingText(each).title)),
       states: Object.fromEntries(points.map(({ point, state }) => [point, state])),
@@ -38,7 +38,7 @@ async function monitored(draft: Partial<ProfileDraft> = {}) {
     webhook,
     connectionId,
     check,
-    state: () => h.call('monitoring.state', { connectionId }),
+    state: () => h.call('health.state', { connectionId }),
   };
 }
 
@@ -65,7 +65,7 @@ test('asks four words a minute of a server when nobody looks, shares the rounds 
 
 test('an alarm goes out although the disk is full and the webhook fails at first; both are said, without its secret', async () => {
   const { h, connectionId, servers, folder, webhook, state } = await monitored();
-  await h.call('monitoring.saveRules', { connectionId, rules: 'webhook https://ann:secret@chat.example/hooks/secret' });
+  await h.call('health.saveRules', { connectionId, rules: 'webhook https://ann:secret@chat.example/hooks/secret' });
   folder.failFrom = 0;
   webhook.fails = true;
   servers.at(1).state = 'down';
@@ -85,15 +85,15 @@ test('an alarm goes out although the disk is full and the webhook fails at first
 
 test('rules and figures are there when the connection is opened again; bad rules change nothing', async () => {
   const { h, connectionId: first } = await monitored();
-  await h.call('monitoring.saveRules', { connectionId: first, rules: 'watches off' });
-  expect((await h.fail('monitoring.saveRules', { connectionId: first, rules: 'x' })).message).toContain('line 1');
+  await h.call('health.saveRules', { connectionId: first, rules: 'watches off' });
+  expect((await h.fail('health.saveRules', { connectionId: first, rules: 'x' })).message).toContain('line 1');
   await h.clock.advance(3 * MINUTE);
   const [open] = await h.call('connections.list', {});
   await h.call('connections.close', { connectionId: first });
   const { connectionId } = await h.call('connections.open', { profileId: open?.profileId ?? '' });
-  expect((await h.call('monitoring.state', { connectionId })).rules).toBe('version 1\nwatches off\n');
+  expect((await h.call('health.state', { connectionId })).rules).toBe('version 1\nwatches off\n');
   expect(
-    (await h.call('monitoring.span', { connectionId, fromMs: 0, toMs: DAY, pointsMax: 99 })).lines['requests']?.[0],
+    (await h.call('health.span', { connectionId, fromMs: 0, toMs: DAY, pointsMax: 99 })).lines['requests']?.[0],
   ).toEqual([null, 200, 200]);
 });
 
@@ -103,7 +103,7 @@ test.each([
   [false, '', 1],
 ])('read-only %s with the rules "%s" has %i sessions', async (readOnly, rules, sessions) => {
   const { h, connectionId } = await monitored({ readOnly });
-  await h.call('monitoring.saveRules', { connectionId, rules });
+  await h.call('health.saveRules', { connectionId, rules });
   await h.clock.advance(3_000);
   expect(h.clients).toHaveLength(sessions);
 });

@@ -31,7 +31,7 @@ async function changesOf(
   h: Harness,
   connectionId: string,
   values: Readonly<Record<string, string>>,
-): Promise<Params<'many.writeValues'>> {
+): Promise<Params<'bulkEdit.writeValues'>> {
   const { settings } = await read(h, connectionId);
   const changes = Object.entries(values).map(([path, value]) => {
     const stat = settings.find((each) => each.path === path)?.stat;
@@ -80,7 +80,7 @@ test('looks at no more nodes than was said, and says that there are more', async
 test('writes several values in one transaction, which History has as one', async () => {
   const { h, connectionId } = await withSettings();
   const params = await changesOf(h, connectionId, { '/config/db/url': 'jdbc:b', '/config/db/pool': '20' });
-  expect(await h.call('many.writeValues', params)).toEqual({ written: 2, path: '/config/db', changed: [] });
+  expect(await h.call('bulkEdit.writeValues', params)).toEqual({ written: 2, path: '/config/db', changed: [] });
   expect([text(h, '/config/db/url'), text(h, '/config/db/pool')]).toEqual(['jdbc:b', '20']);
   expect([h.client.count('multi'), h.client.count('setData')]).toEqual([1, 0]);
   expect(await operations(h)).toMatchObject([
@@ -99,7 +99,7 @@ test('nothing is written where somebody changed, replaced or deleted one of them
   h.ensemble.remove('/config/db/pool');
   h.ensemble.remove('/config/app.json');
   h.ensemble.put('/config/app.json', 'another node');
-  const { written, changed } = await h.call('many.writeValues', params);
+  const { written, changed } = await h.call('bulkEdit.writeValues', params);
   expect(written).toBe(0);
   expect(changed.map(({ path, current }) => [path, current && decodeUtf8(current.data ?? new Uint8Array(0))])).toEqual([
     ['/config/db/url', 'theirs'],
@@ -115,7 +115,7 @@ test('a change in the last moment is refused by the server, and leaves nothing i
   h.ensemble.before = (operation) => {
     if (operation === 'multi') h.ensemble.put('/config/db/pool', 'late');
   };
-  expect(await h.call('many.writeValues', params)).toMatchObject({
+  expect(await h.call('bulkEdit.writeValues', params)).toMatchObject({
     written: 0,
     changed: [{ path: '/config/db/pool' }],
   });
@@ -128,7 +128,7 @@ test('what is too large for one transaction goes in several', async () => {
   const long = 'y'.repeat(250_000);
   expect(
     await h.call(
-      'many.writeValues',
+      'bulkEdit.writeValues',
       await changesOf(h, connectionId, { '/config/db/url': long, '/config/db/pool': long }),
     ),
   ).toMatchObject({ written: 2 });

@@ -10,17 +10,17 @@ const plain = labOptions();
 const three = labOptions({ servers: 3 });
 const running = (h: Harness): FakeLocalServer[] => [...h.localServers.running.values()];
 const roles = (lab: Lab | undefined): (string | null)[] => (lab?.servers ?? []).map(({ role }) => role);
-const only = async (h: Harness): Promise<Lab | undefined> => (await h.call('lab.list', {}))[0];
+const only = async (h: Harness): Promise<Lab | undefined> => (await h.call('localEnsemble.list', {}))[0];
 
 describe('the end of the app', () => {
   test('ends what does not stay; the next app finds what does, with its roles, and has it in its hands', async () => {
     const h = createHarness();
-    const stays = await h.call('lab.create', labOptions({ name: 'stays', servers: 3, stays: true }));
-    await h.call('lab.create', labOptions({ name: 'ends' }));
+    const stays = await h.call('localEnsemble.create', labOptions({ name: 'stays', servers: 3, stays: true }));
+    await h.call('localEnsemble.create', labOptions({ name: 'ends' }));
     await h.services.close();
     expect(running(h)).toHaveLength(3);
     const later = createHarness({ stores: h.stores, localServers: h.localServers });
-    expect((await later.call('lab.list', {})).map(({ name, state }) => [name, state])).toEqual([
+    expect((await later.call('localEnsemble.list', {})).map(({ name, state }) => [name, state])).toEqual([
       ['stays', 'running'],
       ['ends', 'stopped'],
     ]);
@@ -34,34 +34,34 @@ describe('the end of the app', () => {
       state: 'failed',
       failure: { message: expect.stringMatching(/how is not known[^]*the last words/) },
     });
-    await later.call('lab.remove', { labId: stays.labId, typedName: 'stays' });
+    await later.call('localEnsemble.remove', { labId: stays.labId, typedName: 'stays' });
     expect(running(later)).toHaveLength(0);
   });
 
   test('ends all where its program goes with it', async () => {
     const h = createHarness({ serversMayStay: false });
-    await h.call('lab.create', labOptions({ stays: true }));
+    await h.call('localEnsemble.create', labOptions({ stays: true }));
     await h.services.close();
     expect(running(h)).toHaveLength(0);
   });
 
   test('the choice counts at once for what runs, and for what is started later', async () => {
     const h = createHarness();
-    const { labId, stays } = await h.call('lab.create', three);
+    const { labId, stays } = await h.call('localEnsemble.create', three);
     expect([stays, running(h).map((server) => server.stays)]).toEqual([false, [false, false, false]]);
-    await h.call('lab.killServer', { labId, serverId: 1 });
-    expect(await h.call('lab.setStays', { labId, stays: true })).toMatchObject({ stays: true });
-    expect(h.told('lab.changed').at(-1)?.stays).toBe(true);
-    await h.call('lab.startServer', { labId, serverId: 1 });
+    await h.call('localEnsemble.killServer', { labId, serverId: 1 });
+    expect(await h.call('localEnsemble.setStays', { labId, stays: true })).toMatchObject({ stays: true });
+    expect(h.told('localEnsemble.changed').at(-1)?.stays).toBe(true);
+    await h.call('localEnsemble.startServer', { labId, serverId: 1 });
     expect(running(h).map((server) => server.stays)).toEqual([true, true, true]);
-    await h.call('lab.setStays', { labId, stays: false });
+    await h.call('localEnsemble.setStays', { labId, stays: false });
     await h.services.close();
     expect(running(h)).toHaveLength(0);
   });
 
   test('a start under way that stays is let go of, and leaves what it started', async () => {
     const h = createHarness({ autoConnect: false });
-    const starting = h.dispatcher.call('s', 'lab.create', labOptions({ servers: 3, stays: true }));
+    const starting = h.dispatcher.call('s', 'localEnsemble.create', labOptions({ servers: 3, stays: true }));
     while (h.clients.length === 0) await settle();
     await h.services.close();
     expect((await starting).ok).toBe(false);
@@ -75,36 +75,36 @@ describe('the small clients of the sample tree', () => {
 
   test('live while its servers run, and while the app does', async () => {
     const h = createHarness();
-    await h.call('lab.create', labOptions());
+    await h.call('localEnsemble.create', labOptions());
     expect(places(h)).toEqual([]);
     const { labId, connectString, clients } = await h.call(
-      'lab.create',
+      'localEnsemble.create',
       labOptions({ servers: 3, sampleTree: true, stays: true }),
     );
     expect([clients, places(h)]).toEqual([true, [connectString]]);
-    await h.call('lab.killServer', { labId, serverId: 3 });
+    await h.call('localEnsemble.killServer', { labId, serverId: 3 });
     expect(places(h)).toEqual([connectString]);
-    await h.call('lab.stop', { labId });
+    await h.call('localEnsemble.stop', { labId });
     expect(places(h)).toEqual([]);
-    await h.call('lab.startServer', { labId, serverId: 1 });
+    await h.call('localEnsemble.startServer', { labId, serverId: 1 });
     expect(places(h)).toEqual([]);
-    await h.call('lab.startServer', { labId, serverId: 2 });
+    await h.call('localEnsemble.startServer', { labId, serverId: 2 });
     expect(places(h)).toEqual([connectString]);
-    for (const serverId of [1, 2]) await h.call('lab.killServer', { labId, serverId });
+    for (const serverId of [1, 2]) await h.call('localEnsemble.killServer', { labId, serverId });
     expect(places(h)).toEqual([]);
-    await h.call('lab.start', { labId });
+    await h.call('localEnsemble.start', { labId });
     await h.services.close();
     expect([places(h), running(h).length]).toEqual([[], 3]);
     const later = createHarness({ stores: h.stores, localServers: h.localServers });
-    await later.call('lab.list', {});
+    await later.call('localEnsemble.list', {});
     expect(places(later)).toEqual([connectString]);
-    await later.call('lab.remove', { labId, typedName: 'Local ensemble' });
+    await later.call('localEnsemble.remove', { labId, typedName: 'Local ensemble' });
     expect(places(later)).toEqual([]);
   });
 
   test('are none in an ensemble that an earlier release stored', async () => {
     const h = createHarness();
-    await h.call('lab.create', labOptions({ sampleTree: true }));
+    await h.call('localEnsemble.create', labOptions({ sampleTree: true }));
     await h.services.close();
     const stored = await h.stores.lab.load();
     const {
@@ -117,7 +117,7 @@ describe('the small clients of the sample tree', () => {
       stores: { ...h.stores, lab: memoryStore({ kind: 'document', value: { ...rest, servers: [old] } }) },
     });
     const { labId } = (await only(later))!;
-    await later.call('lab.start', { labId });
+    await later.call('localEnsemble.start', { labId });
     expect(places(later)).toEqual([]);
   });
 });
@@ -132,15 +132,15 @@ describe('the engine', () => {
 
   test('Apache’s is started where it was found; nothing is made where it was not', async () => {
     const h = createHarness();
-    const failure = await h.fail('lab.create', labOptions({ engine: 'apache', zookeeper: '/nowhere' }));
+    const failure = await h.fail('localEnsemble.create', labOptions({ engine: 'apache', zookeeper: '/nowhere' }));
     expect(failure).toMatchObject({
       code: 'NoZooKeeper',
       hint: null,
       message: 'Apache ZooKeeper was not found: ZOOKEEPER_HOME is not set',
     });
-    expect([await h.call('lab.list', {}), h.localServers.dirs.size]).toEqual([[], 0]);
+    expect([await h.call('localEnsemble.list', {}), h.localServers.dirs.size]).toEqual([[], 0]);
     h.localServers.apache = found;
-    expect(await h.call('lab.create', labOptions({ engine: 'apache', zookeeper: '/zk' }))).toMatchObject({
+    expect(await h.call('localEnsemble.create', labOptions({ engine: 'apache', zookeeper: '/zk' }))).toMatchObject({
       engine: 'apache',
       zookeeper: '/zk',
       state: 'running',
@@ -151,14 +151,14 @@ describe('the engine', () => {
   test('is switched while nothing runs, and kept', async () => {
     const h = createHarness();
     h.localServers.apache = found;
-    const { labId } = await h.call('lab.create', plain);
+    const { labId } = await h.call('localEnsemble.create', plain);
     const toApache = { labId, engine: 'apache', zookeeper: null } as const;
-    expect(await h.fail('lab.setEngine', toApache)).toMatchObject({ code: 'LabRuns' });
-    await h.call('lab.stop', { labId });
-    expect(await h.call('lab.setEngine', toApache)).toMatchObject({ engine: 'apache', state: 'stopped' });
+    expect(await h.fail('localEnsemble.setEngine', toApache)).toMatchObject({ code: 'LabRuns' });
+    await h.call('localEnsemble.stop', { labId });
+    expect(await h.call('localEnsemble.setEngine', toApache)).toMatchObject({ engine: 'apache', state: 'stopped' });
     const later = createHarness({ stores: h.stores });
     expect(await only(later)).toMatchObject({ engine: 'apache', stays: false });
-    await h.call('lab.start', { labId });
+    await h.call('localEnsemble.start', { labId });
     expect(running(h)[0]?.engine).toBe('apache');
   });
 });

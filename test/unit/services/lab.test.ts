@@ -57,7 +57,7 @@ describe('the first run', () => {
       environment: 'local',
       connectString: '127.0.0.1:20001,127.0.0.1:20002,127.0.0.1:20003',
     });
-    const [lab] = await h.call('lab.list', {});
+    const [lab] = await h.call('localEnsemble.list', {});
     expect(lab).toMatchObject({
       state: 'running',
       phase: null,
@@ -71,7 +71,7 @@ describe('the first run', () => {
       ],
     });
     expect(profile?.labId).toBe(lab?.labId);
-    const phases = h.told('lab.changed').map(({ phase }) => phase);
+    const phases = h.told('localEnsemble.changed').map(({ phase }) => phase);
     expect(phases.filter((phase, index) => phase !== phases[index - 1])).toEqual(['servers', 'write', 'sample', null]);
     expect(h.clients.every(({ closed }) => closed)).toBe(true);
     expect(h.ensemble.children('/samples/wide').length).toBe(200);
@@ -93,13 +93,13 @@ const running = (h: Harness): FakeLocalServer[] => [...h.localServers.running.va
 const byId = (h: Harness, id: number): FakeLocalServer => running(h).find((server) => server.id === id)!;
 const states = (lab: Lab | undefined): string[] => (lab?.servers ?? []).map(({ state }) => state);
 const roles = (lab: Lab | undefined): (string | null)[] => (lab?.servers ?? []).map(({ role }) => role);
-const only = async (h: Harness): Promise<Lab | undefined> => (await h.call('lab.list', {}))[0];
+const only = async (h: Harness): Promise<Lab | undefined> => (await h.call('localEnsemble.list', {}))[0];
 
 describe('local servers', () => {
   test('stop and start; the profile follows the port', async () => {
     const h = createHarness();
-    const { labId, profileId } = await h.call('lab.create', { ...plain, name: 'mine' });
-    const stopped = await h.call('lab.stop', { labId });
+    const { labId, profileId } = await h.call('localEnsemble.create', { ...plain, name: 'mine' });
+    const stopped = await h.call('localEnsemble.stop', { labId });
     expect(stopped).toMatchObject({
       state: 'stopped',
       connectString: '127.0.0.1:20001',
@@ -108,7 +108,7 @@ describe('local servers', () => {
     });
     expect(h.localServers.running.size).toBe(0);
     h.localServers.port = 20_777;
-    expect(await h.call('lab.start', { labId })).toMatchObject({
+    expect(await h.call('localEnsemble.start', { labId })).toMatchObject({
       state: 'running',
       connectString: '127.0.0.1:20777',
       profileId,
@@ -123,7 +123,7 @@ describe('local servers', () => {
 
   test('a server that ends by itself has failed, with the end of its log', async () => {
     const h = createHarness();
-    const { labId } = await h.call('lab.create', plain);
+    const { labId } = await h.call('localEnsemble.create', plain);
     running(h)[0]?.exit({ code: null, signal: 'SIGKILL', logTail: 'the last words' });
     const lab = await only(h);
     expect(lab).toMatchObject({
@@ -135,22 +135,22 @@ describe('local servers', () => {
     expect(lab?.failure?.message).toContain('the last words');
     // Nobody's log says why it was killed.
     expect(lab?.failure?.reason).toEqual({ key: 'reason.endedSignal', params: { id: 1, signal: 'SIGKILL' } });
-    expect((await h.call('lab.start', { labId })).state).toBe('running');
+    expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
   });
 
   test('one that does not start says why, and can be tried again', async () => {
     const h = createHarness();
     h.localServers.failing = new UsageError('LocalServerFailed', 'the port is taken');
-    expect(await h.fail('lab.create', { ...plain, sampleTree: true })).toMatchObject({ code: 'LocalServerFailed' });
+    expect(await h.fail('localEnsemble.create', { ...plain, sampleTree: true })).toMatchObject({ code: 'LocalServerFailed' });
     const lab = await only(h);
     expect(lab).toMatchObject({ state: 'failed', failure: { message: 'the port is taken' } });
     h.localServers.failing = null;
-    expect((await h.call('lab.start', { labId: lab?.labId ?? '' })).state).toBe('running');
+    expect((await h.call('localEnsemble.start', { labId: lab?.labId ?? '' })).state).toBe('running');
   });
 
   test('one that never serves is stopped again', async () => {
     const h = createHarness({ autoConnect: false });
-    const outcome = h.fail('lab.create', plain);
+    const outcome = h.fail('localEnsemble.create', plain);
     while (h.clients.length === 0) await settle();
     await h.clock.advance(26_000);
     expect(await outcome).toMatchObject({ code: 'LocalServerFailed' });
@@ -161,7 +161,7 @@ describe('local servers', () => {
 
   test('one that ends while it starts is not waited for', async () => {
     const h = createHarness({ autoConnect: false });
-    const outcome = h.fail('lab.create', { ...plain, sampleTree: true });
+    const outcome = h.fail('localEnsemble.create', { ...plain, sampleTree: true });
     while (h.clients.length === 0) await settle();
     running(h)[0]?.exit({
       code: 1,
@@ -181,11 +181,11 @@ describe('local servers', () => {
 
   test('a stop during the start ends it', async () => {
     const h = createHarness({ autoConnect: false });
-    const starting = h.dispatcher.call('s', 'lab.create', three);
+    const starting = h.dispatcher.call('s', 'localEnsemble.create', three);
     while (h.clients.length === 0) await settle();
     const lab = await only(h);
     expect(lab).toMatchObject({ state: 'starting', phase: 'write' });
-    expect(await h.call('lab.stop', { labId: lab?.labId ?? '' })).toMatchObject({ state: 'stopped', failure: null });
+    expect(await h.call('localEnsemble.stop', { labId: lab?.labId ?? '' })).toMatchObject({ state: 'stopped', failure: null });
     // Whoever stopped it wanted that: it is no failure.
     expect(await starting).toMatchObject({ ok: false, failure: { kind: 'cancelled' } });
     expect(await only(h)).toMatchObject({ state: 'stopped', phase: null, failure: null });
@@ -194,9 +194,9 @@ describe('local servers', () => {
 
   test('a stop while the sample tree is planted is no failure either', async () => {
     const h = createHarness();
-    const starting = h.dispatcher.call('s', 'lab.create', { ...three, sampleTree: true });
+    const starting = h.dispatcher.call('s', 'localEnsemble.create', { ...three, sampleTree: true });
     while ((await only(h))?.phase !== 'sample') await settle();
-    expect(await h.call('lab.stop', { labId: (await only(h))?.labId ?? '' })).toMatchObject({
+    expect(await h.call('localEnsemble.stop', { labId: (await only(h))?.labId ?? '' })).toMatchObject({
       state: 'stopped',
       failure: null,
     });
@@ -210,7 +210,7 @@ describe('local servers', () => {
       const store = h.stores[refusing];
       if (store === undefined) throw new TypeError(`no store ${refusing}`);
       store.failing = true;
-      expect((await h.fail('lab.create', three)).code).toBe('StoreFailed');
+      expect((await h.fail('localEnsemble.create', three)).code).toBe('StoreFailed');
       store.failing = false;
       expect(h.localServers.dirs.size).toBe(0);
       expect(await h.call('profiles.list', {})).toEqual([]);
@@ -220,36 +220,36 @@ describe('local servers', () => {
 
   test('opening its connection starts it; starting twice is once', async () => {
     const h = createHarness();
-    const { labId, profileId } = await h.call('lab.create', plain);
-    await h.call('lab.stop', { labId });
+    const { labId, profileId } = await h.call('localEnsemble.create', plain);
+    await h.call('localEnsemble.stop', { labId });
     h.localServers.port = 20_002;
-    const [state] = await Promise.all([h.call('connections.open', { profileId }), h.call('lab.start', { labId })]);
+    const [state] = await Promise.all([h.call('connections.open', { profileId }), h.call('localEnsemble.start', { labId })]);
     expect(state.servers).toEqual(['127.0.0.1:20002']);
     expect(h.localServers.running.size).toBe(1);
   });
 
   test('survive in their document; nothing runs by itself; a profile that was removed is made again', async () => {
     const h = createHarness();
-    const { labId, profileId } = await h.call('lab.create', { ...plain, name: 'mine' });
+    const { labId, profileId } = await h.call('localEnsemble.create', { ...plain, name: 'mine' });
     await h.services.close();
     await settle();
     expect(h.localServers.running.size).toBe(0);
     await h.call('profiles.remove', { id: profileId });
     const later = createHarness({ stores: h.stores });
-    expect(await later.call('lab.list', {})).toMatchObject([
+    expect(await later.call('localEnsemble.list', {})).toMatchObject([
       { labId, state: 'stopped', name: 'mine', connectString: '127.0.0.1:20001' },
     ]);
     expect(later.localServers.running.size).toBe(0);
-    const started = await later.call('lab.start', { labId });
+    const started = await later.call('localEnsemble.start', { labId });
     expect((await later.call('profiles.list', {}))[0]).toMatchObject({ id: started.profileId, name: 'mine', labId });
-    expect((await later.call('lab.list', {}))[0]?.profileId).toBe(started.profileId);
-    expect((await later.fail('lab.start', { labId: 'none' })).code).toBe('UnknownLab');
+    expect((await later.call('localEnsemble.list', {}))[0]?.profileId).toBe(started.profileId);
+    expect((await later.fail('localEnsemble.start', { labId: 'none' })).code).toBe('UnknownLab');
   });
 
   test('what an earlier release stored is listed, and says so where its files are gone', async () => {
     const stored = { schema: 1, servers: [{ labId: 'old', name: 'of old', dir: '/data/old', profileId: 'p' }] };
     const h = createHarness({ stores: { lab: memoryStore({ kind: 'document', value: stored }) } });
-    expect(await h.call('lab.start', { labId: 'old' })).toMatchObject({
+    expect(await h.call('localEnsemble.start', { labId: 'old' })).toMatchObject({
       name: 'of old',
       state: 'running',
       servers: [{ id: 1 }],
@@ -264,15 +264,15 @@ describe('local servers', () => {
       connectString: null,
       failure: { message: 'the directory is gone' },
     });
-    await gone.call('lab.remove', { labId: 'old', typedName: 'of old' });
-    expect(await gone.call('lab.list', {})).toEqual([]);
+    await gone.call('localEnsemble.remove', { labId: 'old', typedName: 'of old' });
+    expect(await gone.call('localEnsemble.list', {})).toEqual([]);
   });
 });
 
 describe('local ensembles', () => {
   test('three servers, one leader, one profile with all of them', async () => {
     const h = createHarness();
-    const lab = await h.call('lab.create', { ...three, sampleTree: true });
+    const lab = await h.call('localEnsemble.create', { ...three, sampleTree: true });
     expect(lab).toMatchObject({
       name: 'Local ensemble',
       state: 'running',
@@ -284,13 +284,13 @@ describe('local ensembles', () => {
       connectString: lab.connectString,
       labId: lab.labId,
     });
-    expect((await h.call('lab.create', three)).name).toBe('Local ensemble 2');
+    expect((await h.call('localEnsemble.create', three)).name).toBe('Local ensemble 2');
   });
 
   test('waits for those that do not serve yet', async () => {
     const h = createHarness();
     h.localServers.electing = false;
-    const making = h.call('lab.create', three);
+    const making = h.call('localEnsemble.create', three);
     while (running(h).length < 3) await settle();
     await h.clock.advance(500);
     expect(await only(h)).toMatchObject({ state: 'starting', phase: 'write' });
@@ -301,8 +301,8 @@ describe('local ensembles', () => {
 
   test('the leader is killed: its place is empty until another leads, and the events say so', async () => {
     const h = createHarness();
-    const { labId } = await h.call('lab.create', three);
-    const killed = await h.call('lab.killServer', { labId, serverId: 3 });
+    const { labId } = await h.call('localEnsemble.create', three);
+    const killed = await h.call('localEnsemble.killServer', { labId, serverId: 3 });
     expect(killed).toMatchObject({ state: 'running', failure: null });
     expect(states(killed)).toEqual(['running', 'running', 'killed']);
     expect(roles(killed)).toEqual([null, null, null]);
@@ -311,30 +311,30 @@ describe('local ensembles', () => {
     expect(roles(await only(h))).toEqual([null, null, null]);
     h.localServers.elect(byId(h, 2));
     await h.clock.advance(200);
-    expect(roles(h.told('lab.changed').at(-1))).toEqual(['follower', 'leader', null]);
+    expect(roles(h.told('localEnsemble.changed').at(-1))).toEqual(['follower', 'leader', null]);
     // With a leader there is nothing to ask for any more: nobody looks.
     expect(h.clock.timers).toBe(0);
-    expect(states(await h.call('lab.startServer', { labId, serverId: 3 }))).toEqual(['running', 'running', 'running']);
+    expect(states(await h.call('localEnsemble.startServer', { labId, serverId: 3 }))).toEqual(['running', 'running', 'running']);
   });
 
   test('too few servers: no quorum, which is asked for only so long', async () => {
     const h = createHarness();
-    const { labId } = await h.call('lab.create', three);
-    await h.call('lab.stopServer', { labId, serverId: 1 });
-    const left = await h.call('lab.killServer', { labId, serverId: 2 });
+    const { labId } = await h.call('localEnsemble.create', three);
+    await h.call('localEnsemble.stopServer', { labId, serverId: 1 });
+    const left = await h.call('localEnsemble.killServer', { labId, serverId: 2 });
     expect(left.state).toBe('noQuorum');
     byId(h, 3).role = null;
     await h.clock.advance(60_000);
     expect(h.clock.timers).toBe(0);
-    expect((await h.call('lab.start', { labId })).state).toBe('running');
-    await h.call('lab.stop', { labId });
+    expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
+    await h.call('localEnsemble.stop', { labId });
     expect(h.localServers.running.size).toBe(0);
   });
 
   test('opening its connection does not start a server that was killed on purpose', async () => {
     const h = createHarness();
-    const { labId, profileId } = await h.call('lab.create', three);
-    await h.call('lab.killServer', { labId, serverId: 1 });
+    const { labId, profileId } = await h.call('localEnsemble.create', three);
+    await h.call('localEnsemble.killServer', { labId, serverId: 1 });
     await h.call('connections.open', { profileId });
     expect(states(await only(h))).toEqual(['killed', 'running', 'running']);
   });
@@ -342,38 +342,38 @@ describe('local ensembles', () => {
   test('one of three that does not start is told, and the others serve; two are too many', async () => {
     const h = createHarness();
     h.localServers.broken.add(1);
-    const lab = await h.call('lab.create', three);
+    const lab = await h.call('localEnsemble.create', three);
     expect(lab).toMatchObject({
       state: 'running',
       failure: null,
       servers: [{ state: 'failed', failure: { message: 'server 1 is broken' } }, {}, {}],
     });
-    await h.call('lab.stop', { labId: lab.labId });
+    await h.call('localEnsemble.stop', { labId: lab.labId });
     h.localServers.broken.add(2);
-    expect((await h.fail('lab.start', { labId: lab.labId })).message).toBe('server 1 is broken');
+    expect((await h.fail('localEnsemble.start', { labId: lab.labId })).message).toBe('server 1 is broken');
     expect(await only(h)).toMatchObject({ state: 'failed' });
     expect(h.localServers.running.size).toBe(0);
   });
 
   test('roles are asked for slowly while a view looks, and no longer', async () => {
     const h = createHarness();
-    await h.call('lab.create', three);
+    await h.call('localEnsemble.create', three);
     await h.clock.advance(1_000);
     const before = h.asked.length;
-    await h.call('lab.watch', { on: true });
+    await h.call('localEnsemble.watch', { on: true });
     await h.clock.advance(10_000);
     expect(h.asked.length - before).toBe(5 * 3);
-    await h.call('lab.watch', { on: false });
+    await h.call('localEnsemble.watch', { on: false });
     await h.clock.advance(10_000);
     expect(h.asked.length - before).toBe(5 * 3);
-    await h.call('lab.watch', { on: true });
+    await h.call('localEnsemble.watch', { on: true });
     h.dispatcher.close();
     expect(h.clock.timers).toBe(0);
   });
 
   test('a watched cluster panel hears of a kill before its next round', async () => {
     const h = createHarness();
-    const { labId, profileId } = await h.call('lab.create', three);
+    const { labId, profileId } = await h.call('localEnsemble.create', three);
     const { connectionId } = await h.call('connections.open', { profileId });
     await h.call('settings.set', { clusterPollMs: 60_000 });
     await h.call('cluster.watch', { connectionId, on: true });
@@ -384,7 +384,7 @@ describe('local ensembles', () => {
         .at(-1)
         ?.servers.map(({ role }) => role),
     ).toEqual(['follower', 'follower', 'leader']);
-    await h.call('lab.killServer', { labId, serverId: 3 });
+    await h.call('localEnsemble.killServer', { labId, serverId: 3 });
     h.localServers.elect(byId(h, 1));
     await h.clock.advance(500);
     expect(
@@ -397,41 +397,41 @@ describe('local ensembles', () => {
 
   test('a follower that is killed takes nobody’s role; a leader that is paused takes all, and they come back', async () => {
     const h = createHarness();
-    const { labId } = await h.call('lab.create', three);
-    expect(roles(await h.call('lab.killServer', { labId, serverId: 1 }))).toEqual([null, 'follower', 'leader']);
-    await h.call('lab.startServer', { labId, serverId: 1 });
+    const { labId } = await h.call('localEnsemble.create', three);
+    expect(roles(await h.call('localEnsemble.killServer', { labId, serverId: 1 }))).toEqual([null, 'follower', 'leader']);
+    await h.call('localEnsemble.startServer', { labId, serverId: 1 });
     await h.clock.advance(500);
-    const paused = await h.call('lab.pauseServer', { labId, serverId: 3 });
+    const paused = await h.call('localEnsemble.pauseServer', { labId, serverId: 3 });
     expect([states(paused), roles(paused), paused.state]).toEqual([
       ['running', 'running', 'paused'],
       [null, null, null],
       'running',
     ]);
     expect(byId(h, 3).paused).toBe(true);
-    expect((await h.call('lab.pauseServer', { labId, serverId: 1 })).state).toBe('noQuorum');
+    expect((await h.call('localEnsemble.pauseServer', { labId, serverId: 1 })).state).toBe('noQuorum');
     // To start all is to have those go on that are paused.
-    const started = await h.call('lab.start', { labId });
+    const started = await h.call('localEnsemble.start', { labId });
     expect([states(started), running(h).map(({ paused: is }) => is)]).toEqual([
       ['running', 'running', 'running'],
       [false, false, false],
     ]);
-    await h.call('lab.resumeServer', { labId, serverId: 1 });
+    await h.call('localEnsemble.resumeServer', { labId, serverId: 1 });
     expect(states(await only(h))).toEqual(['running', 'running', 'running']);
   });
 
   test('a restart is another process; what is not running is not paused', async () => {
     const h = createHarness();
-    const { labId } = await h.call('lab.create', three);
+    const { labId } = await h.call('localEnsemble.create', three);
     const before = byId(h, 2);
-    expect(states(await h.call('lab.restartServer', { labId, serverId: 2 }))).toEqual([
+    expect(states(await h.call('localEnsemble.restartServer', { labId, serverId: 2 }))).toEqual([
       'running',
       'running',
       'running',
     ]);
     expect(byId(h, 2)).not.toBe(before);
-    await h.call('lab.stopServer', { labId, serverId: 2 });
-    expect(states(await h.call('lab.pauseServer', { labId, serverId: 2 }))).toEqual(['running', 'stopped', 'running']);
-    expect(await h.call('lab.files', { labId, serverId: 2 })).toMatchObject({
+    await h.call('localEnsemble.stopServer', { labId, serverId: 2 });
+    expect(states(await h.call('localEnsemble.pauseServer', { labId, serverId: 2 }))).toEqual(['running', 'stopped', 'running']);
+    expect(await h.call('localEnsemble.files', { labId, serverId: 2 })).toMatchObject({
       configFile: '/server-2/zoo.cfg',
       cut: false,
     });
@@ -439,35 +439,35 @@ describe('local ensembles', () => {
 
   test('observers do not count for a majority', async () => {
     const h = createHarness();
-    expect(await h.fail('lab.create', labOptions({ observers: 1 }))).toMatchObject({ code: 'BadOptions' });
-    const { labId, servers } = await h.call('lab.create', labOptions({ servers: 3, observers: 2 }));
+    expect(await h.fail('localEnsemble.create', labOptions({ observers: 1 }))).toMatchObject({ code: 'BadOptions' });
+    const { labId, servers } = await h.call('localEnsemble.create', labOptions({ servers: 3, observers: 2 }));
     expect(servers.map(({ observer }) => observer)).toEqual([false, false, false, true, true]);
     expect(roles(await only(h)).slice(3)).toEqual(['observer', 'observer']);
-    await h.call('lab.killServer', { labId, serverId: 1 });
+    await h.call('localEnsemble.killServer', { labId, serverId: 1 });
     expect((await only(h))?.state).toBe('running');
-    expect((await h.call('lab.killServer', { labId, serverId: 2 })).state).toBe('noQuorum');
+    expect((await h.call('localEnsemble.killServer', { labId, serverId: 2 })).state).toBe('noQuorum');
   });
 
   test('is deleted with its name, its connection and its profile; a wrong name deletes nothing', async () => {
     const h = createHarness();
-    const { labId, profileId, name } = await h.call('lab.create', three);
+    const { labId, profileId, name } = await h.call('localEnsemble.create', three);
     await h.call('connections.open', { profileId });
-    expect(await h.fail('lab.remove', { labId, typedName: 'local ensemble' })).toMatchObject({ code: 'NameMismatch' });
+    expect(await h.fail('localEnsemble.remove', { labId, typedName: 'local ensemble' })).toMatchObject({ code: 'NameMismatch' });
     expect(running(h)).toHaveLength(3);
     h.localServers.remove = async () => {
       throw new UsageError('LocalServerFailed', 'a file is in use');
     };
-    expect(await h.fail('lab.remove', { labId, typedName: name })).toMatchObject({ message: 'a file is in use' });
-    expect((await h.call('lab.start', { labId })).state).toBe('running');
+    expect(await h.fail('localEnsemble.remove', { labId, typedName: name })).toMatchObject({ message: 'a file is in use' });
+    expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
     h.localServers.remove = async (dir) => void h.localServers.dirs.delete(dir);
-    await h.call('lab.remove', { labId, typedName: name });
-    expect(h.told('lab.removed')).toEqual([{ labId }]);
+    await h.call('localEnsemble.remove', { labId, typedName: name });
+    expect(h.told('localEnsemble.removed')).toEqual([{ labId }]);
     expect([h.localServers.running.size, h.localServers.dirs.size]).toEqual([0, 0]);
     expect([
-      await h.call('lab.list', {}),
+      await h.call('localEnsemble.list', {}),
       await h.call('profiles.list', {}),
       await h.call('connections.list', {}),
     ]).toEqual([[], [], []]);
-    expect((await h.fail('lab.start', { labId })).code).toBe('UnknownLab');
+    expect((await h.fail('localEnsemble.start', { labId })).code).toBe('UnknownLab');
   });
 });

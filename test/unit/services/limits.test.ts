@@ -47,7 +47,7 @@ test('watches', async () => {
 
 test('local ensembles; nothing is left of those that are refused', async () => {
   const h = createHarness();
-  await expectRoomFor(LABS_MAX, () => h.call('lab.create', labOptions()));
+  await expectRoomFor(LABS_MAX, () => h.call('localEnsemble.create', labOptions()));
   expect(h.localServers.dirs.size).toBe(LABS_MAX);
   expect(await h.call('profiles.list', {})).toHaveLength(LABS_MAX);
 });

@@ -174,17 +174,17 @@ describe('secrets that are not stored', () => {
       ephemerals: false,
       acl: true,
     } as const;
-    const { jobId } = await h.call('transfer.read', { work, dryRun: false });
-    await h.call('transfer.control', { jobId, action: 'cancel' });
+    const { jobId } = await h.call('jobs.read', { work, dryRun: false });
+    await h.call('jobs.control', { jobId, action: 'cancel' });
     await settle();
     await h.clock.advance(1_000);
     await h.call('connections.close', { connectionId });
-    expect(await h.call('transfer.list', {})).toMatchObject([{ jobId, resumable: true }]);
-    expect(await h.fail('transfer.control', { jobId, action: 'resume' })).toMatchObject({
+    expect(await h.call('jobs.list', {})).toMatchObject([{ jobId, resumable: true }]);
+    expect(await h.fail('jobs.control', { jobId, action: 'resume' })).toMatchObject({
       code: 'SecretsMissing',
       reason: { params: { profileId } },
     });
-    expect(await h.call('transfer.list', {})).toMatchObject([{ jobId, resumable: true }]);
+    expect(await h.call('jobs.list', {})).toMatchObject([{ jobId, resumable: true }]);
   });
 
   test('the test of a connection does not pass with a password that nobody knows', async () => {

@@ -26,7 +26,7 @@ async function setUp() {
   const call = async (name: string, params: unknown): Promise<unknown> => {
     const outcome = await h.dispatcher.call(`view-${++calls}`, name, params);
     if (!outcome.ok) throw new ApiError(outcome.failure);
-    if (name === 'many.writeValues' && faults.dropBackendReply) {
+    if (name === 'bulkEdit.writeValues' && faults.dropBackendReply) {
       faults.dropBackendReply = false;
       throw new Error('the link to the backend broke');
     }
@@ -127,7 +127,7 @@ test('History lacks the znodes of a second transaction that was refused', async 
   h.ensemble.before = (operation) => {
     if (operation === 'multi' && ++transactions === 2) h.ensemble.put('/app/b', 'theirs');
   };
-  const outcome = await h.call('many.writeValues', { connectionId, changes });
+  const outcome = await h.call('bulkEdit.writeValues', { connectionId, changes });
   expect(outcome).toMatchObject({ written: 1, changed: [{ path: '/app/b' }] });
   expect(await history()).toEqual([1]);
 });

@@ -28,8 +28,8 @@ beforeEach(async () => {
   api = fakeApi();
   api.answer('connections.list', () => []);
   api.answer('cluster.watch', () => null);
-  api.answer('lab.list', () => []);
-  api.answer('lab.watch', () => null);
+  api.answer('localEnsemble.list', () => []);
+  api.answer('localEnsemble.watch', () => null);
   provideBackend(api);
   setActivePinia(createPinia());
   useClusterStore();
@@ -62,7 +62,7 @@ describe('how often the servers of an open connection are asked', () => {
 
   it('local servers are not asked for their roles either while nobody sees the window', async () => {
     const roles = () =>
-      api.calls.filter(({ name }) => name === 'lab.watch').map(({ params }) => (params as { on: boolean }).on);
+      api.calls.filter(({ name }) => name === 'localEnsemble.watch').map(({ params }) => (params as { on: boolean }).on);
     useLocalEnsemblesStore().look();
     page.show(false);
     await nextTick();
@@ -95,7 +95,7 @@ describe('the health of a connection', () => {
         sinceMs: 0,
         silentUntilMs: null,
       };
-      api.send('monitoring.changed', { connectionId: 'c', alarms: [alarm] } as MonitorState);
+      api.send('health.changed', { connectionId: 'c', alarms: [alarm] } as MonitorState);
       const view = health.of('c')!;
       return [view.tone, useHealthText().judgement(view)];
     };
@@ -132,7 +132,7 @@ describe('the health of a connection', () => {
       profileId: 'p',
       servers: [server(1, 'running', 'leader'), server(2, 'killed', null), server(3, 'paused', null)],
     } as unknown as Lab;
-    api.send('lab.changed', lab);
+    api.send('localEnsemble.changed', lab);
     const lost = { verdict: 'stopped', up: 1, all: 3 };
     expect(health.of('c')?.health).toMatchObject(lost);
     expect(health.ofLab(lab)?.health).toMatchObject(lost);

@@ -26,7 +26,7 @@ function lacking(...profiles: string[]): {
     missing.delete(profileId);
     return null;
   });
-  api.answer('transfer.control', () => {
+  api.answer('jobs.control', () => {
     const [profileId] = missing;
     if (profileId === undefined) return {};
     const reason = { key: 'reason.secretsMissing', params: { profileId, name: profileId, what: 'ann' } };
@@ -44,7 +44,7 @@ function lacking(...profiles: string[]): {
   return {
     api,
     store: useSecretsStore(),
-    resume: () => asking.call('transfer.control', { jobId: 'j', action: 'resume' }),
+    resume: () => asking.call('jobs.control', { jobId: 'j', action: 'resume' }),
   };
 }
 

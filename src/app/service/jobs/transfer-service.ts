@@ -207,7 +207,7 @@ export class TransferService {
     if (this.#closed) throw closing();
     this.#entries.set(entry.record.jobId, entry);
     entry.job = job;
-    this.#parts.tell('transfer.job', entry.record);
+    this.#parts.tell('jobs.changed', entry.record);
     entry.over = this.#run(entry, job);
   }
 
@@ -237,7 +237,7 @@ export class TransferService {
     }
     for (const [connectionId, told] of feedEntriesOf(entry.record))
       this.#parts.connections.find(connectionId)?.feed.add(told);
-    if (!this.#closed) tell('transfer.job', entry.record);
+    if (!this.#closed) tell('jobs.changed', entry.record);
   }
 
   /** Writes down how it ended. */
@@ -298,7 +298,7 @@ export class TransferService {
 
   #update(entry: Entry, record: TransferJob): void {
     entry.record = record;
-    if (!this.#closed) this.#parts.tell('transfer.job', record);
+    if (!this.#closed) this.#parts.tell('jobs.changed', record);
   }
 
   #newEntry(facts: JobFacts): Entry {
@@ -349,7 +349,7 @@ export class TransferService {
     if (entry.job !== null || begins) throw new UsageError('JobRuns', 'the job is running: cancel it first');
     this.#entries.delete(jobId);
     if (isKept(entry.record)) await this.#store.remove(jobId);
-    this.#parts.tell('transfer.forgotten', { jobId });
+    this.#parts.tell('jobs.forgotten', { jobId });
   }
 
   async #dropOld(): Promise<void> {

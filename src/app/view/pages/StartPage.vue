@@ -107,7 +107,7 @@ async function startLocal(servers: 1 | 3): Promise<void> {
     const made = await lab.create({ ...DEFAULT_OPTIONS, servers });
     await workbench.openProfile(made.profileId);
   } catch (thrown) {
-    toasts.fail(t('lab.createFailed'), thrown);
+    toasts.fail(t('localEnsemble.createFailed'), thrown);
   }
 }
 
@@ -155,9 +155,9 @@ useCommand(
             :text="t(lab.labs.length === 0 ? 'start.emptyText' : 'start.emptyTextLocal')"
           >
             <template v-if="nothing">
-              <Button variant="primary" :icon="Waypoints" @click="startLocal(3)">{{ t('lab.startEnsemble') }}</Button>
-              <Button :icon="Play" @click="startLocal(1)">{{ t('lab.startServer') }}</Button>
-              <Button :icon="SlidersHorizontal" @click="asksOptions = true">{{ t('lab.withOptions') }}</Button>
+              <Button variant="primary" :icon="Waypoints" @click="startLocal(3)">{{ t('localEnsemble.startEnsemble') }}</Button>
+              <Button :icon="Play" @click="startLocal(1)">{{ t('localEnsemble.startServer') }}</Button>
+              <Button :icon="SlidersHorizontal" @click="asksOptions = true">{{ t('localEnsemble.withOptions') }}</Button>
               <Button :icon="Plus" @click="create">{{ t('start.newConnection') }}</Button>
               <Button :icon="FolderOpen" @click="openFile">{{ t('file.open') }}</Button>
             </template>

@@ -17,7 +17,7 @@ export function onAclsChanged(listener: (mayAffect: (path: string) => boolean) =
   );
   // A job can change ACLs without recording anything in History.
   onScopeDispose(
-    backend().on('transfer.job', ({ work, dryRun, endedAtMs }) => {
+    backend().on('jobs.changed', ({ work, dryRun, endedAtMs }) => {
       if (!dryRun && endedAtMs !== null && work.kind !== 'export' && work.kind !== 'compare') notify(work.path);
     }),
   );

@@ -23,8 +23,8 @@ export type {
   TransferWork,
 } from '../../contract/jobs.ts';
 export { kindOfWork, nodesWritten, type JobKind } from '../../contract/jobs.ts';
-export type ExportFiles = Result<'transfer.files'>;
-export type JobControl = Params<'transfer.control'>['action'];
+export type ExportFiles = Result<'files.list'>;
+export type JobControl = Params<'jobs.control'>['action'];
 
 /** Whether a job still does something, or waits to. */
 export function isRunning({ state }: TransferJob): boolean {
@@ -43,36 +43,36 @@ const items = (
   from: number,
   count: number,
 ): Promise<{ items: TransferItem[]; total: number; cutAt?: number | undefined }> =>
-  backend().call('transfer.items', { jobId, actions: actions === null ? null : [...actions], from, count });
+  backend().call('jobs.items', { jobId, actions: actions === null ? null : [...actions], from, count });
 
 /** Both sides of a node, read now. @throws ApiError */
 const difference = (jobId: string, path: string): Promise<{ a: TransferNode | null; b: TransferNode | null }> =>
-  backend().call('transfer.difference', { jobId, path });
+  backend().call('jobs.difference', { jobId, path });
 
 /** @throws ApiError */
 const control = async (jobId: string, action: JobControl): Promise<void> =>
-  void (await backend().call('transfer.control', { jobId, action }));
+  void (await backend().call('jobs.control', { jobId, action }));
 
 /** @throws ApiError */
 const setRate = async (jobId: string, nodesPerSecondMax: number | null): Promise<void> =>
-  void (await backend().call('transfer.setRate', { jobId, nodesPerSecondMax }));
+  void (await backend().call('jobs.setRate', { jobId, nodesPerSecondMax }));
 
 /** @throws ApiError */
 const suggestFile = async (connectionId: string, path: string): Promise<string> =>
-  (await backend().call('transfer.suggestFile', { connectionId, path })).file;
+  (await backend().call('files.suggestName', { connectionId, path })).file;
 
 /** @throws ApiError */
-const files = (): Promise<ExportFiles> => backend().call('transfer.files', {});
+const files = (): Promise<ExportFiles> => backend().call('files.list', {});
 
 /** @throws ApiError */
-const fileInfo = (file: string): Promise<ExportFileInfo> => backend().call('transfer.fileInfo', { file });
+const fileInfo = (file: string): Promise<ExportFileInfo> => backend().call('files.info', { file });
 
 /** `file` is null if the host has no dialog or the user cancels. @throws ApiError */
 const chooseFile = (
   mode: 'open' | 'folder' | 'save',
   suggested: string | null,
 ): Promise<{ readonly file: string | null; readonly replace?: boolean | undefined }> =>
-  backend().call('transfer.chooseFile', { mode, suggested });
+  backend().call('files.choose', { mode, suggested });
 
 /** Mirrors the backend's list of jobs. */
 function createJobRegistry() {
@@ -92,14 +92,14 @@ function createJobRegistry() {
   /** Reads the jobs and keeps them current, also after the view lost its host for a while. @throws ApiError */
   async function start(): Promise<void> {
     const api = backend();
-    api.on('transfer.job', take);
-    api.on('transfer.forgotten', ({ jobId }) => drop(jobId));
+    api.on('jobs.changed', take);
+    api.on('jobs.forgotten', ({ jobId }) => drop(jobId));
     onReconnect(() => void reload().catch(() => undefined));
     await reload();
   }
 
   async function reload(): Promise<void> {
-    byId.value = new Map((await backend().call('transfer.list', {})).map((job) => [job.jobId, job]));
+    byId.value = new Map((await backend().call('jobs.list', {})).map((job) => [job.jobId, job]));
   }
 
   /** Resolves when a job has come to an end, or to a stop; with undefined when it was forgotten. */
@@ -139,7 +139,7 @@ export const useTransfersStore = defineStore('transfers', () => {
     work: TransferWork,
     dryRun: boolean,
     nodesPerSecondMax: number | null = null,
-  ): Promise<TransferJob> => known(await backend().call('transfer.read', { work, dryRun, nodesPerSecondMax }));
+  ): Promise<TransferJob> => known(await backend().call('jobs.read', { work, dryRun, nodesPerSecondMax }));
 
   /** Starts a job that writes. @throws ApiError */
   async function write(
@@ -148,7 +148,7 @@ export const useTransfersStore = defineStore('transfers', () => {
     nodesPerSecondMax: number | null,
   ): Promise<TransferJob> {
     const { connectionId } = work;
-    return known(await backend().call('transfer.write', { connectionId, work, previewId, nodesPerSecondMax }));
+    return known(await backend().call('jobs.write', { connectionId, work, previewId, nodesPerSecondMax }));
   }
 
   return {

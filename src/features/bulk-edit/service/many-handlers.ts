@@ -28,8 +28,8 @@ export const manyHandlers = ({
   sources,
   journal,
   identityParts,
-}: ManyParts): HandlersOf<'many.read' | 'many.writeValues' | 'many.writeAcl'> => ({
-  async 'many.read'({ connectionId, paths, part }, { signal }) {
+}: ManyParts): HandlersOf<'bulkEdit.read' | 'bulkEdit.writeValues' | 'bulkEdit.writeAcl'> => ({
+  async 'bulkEdit.read'({ connectionId, paths, part }, { signal }) {
     const source = sources.get(connectionId);
     let bytes = 0;
     let identities: string[] | null = null;
@@ -53,13 +53,13 @@ export const manyHandlers = ({
     );
     return { nodes, identities };
   },
-  'many.writeValues': ({ connectionId, changes }, { signal }) =>
+  'bulkEdit.writeValues': ({ connectionId, changes }, { signal }) =>
     writeValues(
       { connection: connections.get(connectionId), journal, tools: ports.transfer.tools, clock: ports.clock },
       changes,
       signal,
     ),
-  'many.writeAcl': (params, { signal }) =>
+  'bulkEdit.writeAcl': (params, { signal }) =>
     writeAcls(connections.get(params.connectionId), journal, params, signal, {
       identityParts,
       tools: ports.transfer.tools,

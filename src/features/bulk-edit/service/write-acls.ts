@@ -26,8 +26,8 @@ const MAX_CONCURRENCY = 16;
 /** The number of znodes that are journaled together, with their data. */
 const BATCH_SIZE = 64;
 
-type Target = Params<'many.writeAcl'>['nodes'][number];
-type Outcome = Result<'many.writeAcl'>;
+type Target = Params<'bulkEdit.writeAcl'>['nodes'][number];
+type Outcome = Result<'bulkEdit.writeAcl'>;
 
 export interface WriteAclsDeps {
   readonly identityParts: IdentityParts;
@@ -55,7 +55,7 @@ interface WriteContext {
 export async function writeAcls(
   connection: OpenConnection,
   journal: Journal,
-  { acl, nodes }: Params<'many.writeAcl'>,
+  { acl, nodes }: Params<'bulkEdit.writeAcl'>,
   signal: CancelSignal,
   { identityParts, tools, clock }: WriteAclsDeps,
 ): Promise<Outcome> {

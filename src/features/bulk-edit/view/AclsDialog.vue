@@ -94,7 +94,7 @@ const write = (checked: readonly Changing[]): ReturnType<typeof writeAcl> => wri
       tone="warning"
       :text="t('aclEditor.maskedSelection', { path: [...maskedPaths][0] ?? '' })"
     />
-    <AclTable v-model="acl" :label="t('many.acls.label')" :identities="state.identities" />
+    <AclTable v-model="acl" :label="t('bulkEdit.acls.label')" :identities="state.identities" />
     <AclEntryButtons v-model="acl" :connection-id="connectionId" />
     <AclWarnings excludable :changes="changes" @exclude="exclude" />
     <Checkbox v-if="locksOut" v-model="lockoutAccepted" :label="t('aclEditor.acceptLockout')" />

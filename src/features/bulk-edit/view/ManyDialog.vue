@@ -78,7 +78,7 @@ const may = computed(
 async function apply(): Promise<void> {
   const outcome = await write(taken.value);
   if (outcome !== null && outcome.written > 0)
-    toasts.say(count('many.done', outcome.written), 'success', undoAction(connectionId, outcome.path), connectionId);
+    toasts.say(count('bulkEdit.done', outcome.written), 'success', undoAction(connectionId, outcome.path), connectionId);
   if (outcome?.whole === true) emit('close');
 }
 </script>
@@ -88,23 +88,23 @@ async function apply(): Promise<void> {
     v-model:open="open"
     persistent
     :width="900"
-    :title="count(`many.${of}.title`, chosen, { name: access.connectionName })"
-    :description="t(`many.${of}.text`)"
+    :title="count(`bulkEdit.${of}.title`, chosen, { name: access.connectionName })"
+    :description="t(`bulkEdit.${of}.text`)"
   >
-    <p v-if="chosen > MANY_NODES_MAX" role="alert">{{ count('many.tooMany', MANY_NODES_MAX) }}</p>
+    <p v-if="chosen > MANY_NODES_MAX" role="alert">{{ count('bulkEdit.tooMany', MANY_NODES_MAX) }}</p>
     <div v-else class="many">
       <slot />
       <div v-if="state.late.length > 0" role="alert">
         <ul>
-          <FindingRow tone="risky" :title="count('many.late', state.late.length)" :text="t('many.lateText')" />
+          <FindingRow tone="risky" :title="count('bulkEdit.late', state.late.length)" :text="t('bulkEdit.lateText')" />
         </ul>
       </div>
       <div v-if="state.unconfirmed > 0" role="alert">
         <ul>
           <FindingRow
             tone="risky"
-            :title="count('many.unconfirmed', state.unconfirmed)"
-            :text="t('many.unconfirmedText')"
+            :title="count('bulkEdit.unconfirmed', state.unconfirmed)"
+            :text="t('bulkEdit.unconfirmedText')"
           />
         </ul>
       </div>
@@ -112,25 +112,25 @@ async function apply(): Promise<void> {
         <ul>
           <FindingRow
             tone="risky"
-            :title="count('many.uncertain', state.uncertain.length)"
-            :text="t('many.uncertainText')"
+            :title="count('bulkEdit.uncertain', state.uncertain.length)"
+            :text="t('bulkEdit.uncertainText')"
           />
         </ul>
       </div>
       <ErrorNote
         v-if="state.failure && (state.unconfirmed === 0 || state.failure.retrySafe)"
         :failure="state.failure"
-        :title="t('many.failed')"
+        :title="t('bulkEdit.failed')"
       />
       <ErrorNote
         v-else-if="state.refused[0]"
         :failure="state.refused[0]"
-        :title="count('many.refused', state.refused.length)"
+        :title="count('bulkEdit.refused', state.refused.length)"
       />
       <div class="sum">
         <p role="status">
           {{
-            state.busy === 'reading' ? t('common.loading') : count('many.sum', nodes.length, { taken: taken.length })
+            state.busy === 'reading' ? t('common.loading') : count('bulkEdit.sum', nodes.length, { taken: taken.length })
           }}
         </p>
         <Checkbox v-if="of === 'values'" v-model="revealed" :label="t('value.secrets.show')" />
@@ -155,7 +155,7 @@ async function apply(): Promise<void> {
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button variant="primary" :disabled="!may" :busy="state.busy === 'writing'" @click="apply">{{
-        count('many.apply', taken.length)
+        count('bulkEdit.apply', taken.length)
       }}</Button>
     </template>
   </Dialog>

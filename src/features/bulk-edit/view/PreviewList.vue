@@ -53,7 +53,7 @@ function toggle(at: number): void {
     class="preview"
     role="listbox"
     aria-multiselectable="true"
-    :label="t('many.differences')"
+    :label="t('bulkEdit.differences')"
     :count="ends.at(-1) ?? 0"
     :row-px="ROW_PX"
     :item-of="rowAt"
@@ -66,9 +66,9 @@ function toggle(at: number): void {
     <span v-if="item.line === 0" class="line node">
       <ChoiceBox :class="{ unseen: !isChanging(item.node) }" :state="isTaken(item) ? 'all' : 'none'" />
       <span class="path mono truncate" :title="visible(item.node.path)">{{ visible(item.node.path) }}</span>
-      <span v-if="late.includes(item.node.path)" class="late">{{ t('many.readAgain') }}</span>
-      <span v-if="isChanging(item.node)" class="why">{{ isTaken(item) ? '' : t('many.leftOut') }}</span>
-      <span v-else-if="item.node.stays" class="why">{{ t(`many.stays.${item.node.stays}`) }}</span>
+      <span v-if="late.includes(item.node.path)" class="late">{{ t('bulkEdit.readAgain') }}</span>
+      <span v-if="isChanging(item.node)" class="why">{{ isTaken(item) ? '' : t('bulkEdit.leftOut') }}</span>
+      <span v-else-if="item.node.stays" class="why">{{ t(`bulkEdit.stays.${item.node.stays}`) }}</span>
     </span>
     <span v-else-if="isChanging(item.node)" class="line place">
       <span class="mono why">{{ sideOf(item) === 'goes' ? '-' : '+' }}</span>

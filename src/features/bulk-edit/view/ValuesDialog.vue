@@ -51,7 +51,7 @@ const edit = computed(() => {
 });
 const problem = computed(() =>
   edit.value === null && form.value.what !== ''
-    ? t(way.value === 'field' ? 'many.noPath' : 'many.noExpression')
+    ? t(way.value === 'field' ? 'bulkEdit.noPath' : 'bulkEdit.noExpression')
     : undefined,
 );
 const open = valueOpener();
@@ -85,18 +85,18 @@ const unreached = computed(() =>
     <div class="way">
       <Switch
         v-model="way"
-        :label="t('many.way')"
-        :options="WAYS.map((value) => ({ value, label: t(`many.${value}.name`) }))"
+        :label="t('bulkEdit.way')"
+        :options="WAYS.map((value) => ({ value, label: t(`bulkEdit.${value}.name`) }))"
       />
-      <Checkbox v-model="form.option" :label="t(`many.${way}.option`)" />
+      <Checkbox v-model="form.option" :label="t(`bulkEdit.${way}.option`)" />
     </div>
     <div class="fields">
-      <TextField v-model="form.what" mono :label="t(`many.${way}.what`)" :problem="problem" />
+      <TextField v-model="form.what" mono :label="t(`bulkEdit.${way}.what`)" :problem="problem" />
       <TextField
         v-model="form.value"
         mono
-        :label="t(`many.${way}.value`)"
-        :placeholder="waits ? t('many.newText') : undefined"
+        :label="t(`bulkEdit.${way}.value`)"
+        :placeholder="waits ? t('bulkEdit.newText') : undefined"
         :data-first="sought ? '' : undefined"
         @keydown.delete="answered ||= waits"
       />

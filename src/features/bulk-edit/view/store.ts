@@ -85,7 +85,7 @@ async function writeValues(context: WriteContext, nodes: readonly NewValue[]): P
 /** If the call fails, for example because the link to the backend broke, any of the changes may have been written. */
 async function sendValues({ connectionId, signal }: WriteContext, changes: ValueChange[]): Promise<ValuesOutcome> {
   try {
-    return await backend().call('many.writeValues', { connectionId, changes }, { signal });
+    return await backend().call('bulkEdit.writeValues', { connectionId, changes }, { signal });
   } catch (thrown) {
     const stopped = failureOf(thrown);
     if (stopped.retrySafe) throw thrown;
@@ -96,7 +96,7 @@ async function sendValues({ connectionId, signal }: WriteContext, changes: Value
 
 async function readAgain({ connectionId, state, unconfirmed, signal }: WriteContext): Promise<ResolvedWrites> {
   const paths = state.nodes.map(({ path }) => path);
-  const { nodes } = await backend().call('many.read', { connectionId, paths, part: 'value' }, { signal });
+  const { nodes } = await backend().call('bulkEdit.read', { connectionId, paths, part: 'value' }, { signal });
   const resolved = unconfirmed.resolve(nodes);
   state.nodes = nodes.filter(({ path }) => !resolved.applied.has(path));
   state.uncertain = [...resolved.uncertain];
@@ -132,7 +132,7 @@ export function useMany(connectionId: string, paths: readonly string[], part: 'v
     }
   }
   const read = async (some: readonly string[]): Promise<void> =>
-    void Object.assign(state, await backend().call('many.read', { connectionId, paths: [...some], part }, options));
+    void Object.assign(state, await backend().call('bulkEdit.read', { connectionId, paths: [...some], part }, options));
   if (paths.length <= MANY_NODES_MAX) void trying('reading', () => read(paths));
 
   return {
@@ -143,7 +143,7 @@ export function useMany(connectionId: string, paths: readonly string[], part: 'v
       trying('writing', async (): Promise<ManyWritten> => {
         const { written, path, changed, refused } = await backend()
           .call(
-            'many.writeAcl',
+            'bulkEdit.writeAcl',
             {
               connectionId,
               acl: acl.map(({ perms, id }) => ({ perms, id: { ...id } })),

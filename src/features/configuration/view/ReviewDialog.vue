@@ -87,7 +87,7 @@ void trying(() => store.check(connectionId));
     :description="t('configuration.change.text')"
   >
     <p v-if="late" class="notice" role="alert">{{ t('configuration.change.late') }}</p>
-    <p v-if="unconfirmedCount > 0" class="notice" role="alert">{{ count('many.unconfirmed', unconfirmedCount) }}</p>
+    <p v-if="unconfirmedCount > 0" class="notice" role="alert">{{ count('bulkEdit.unconfirmed', unconfirmedCount) }}</p>
     <ul class="changes">
       <SettingChange
         v-for="edit in edits"

@@ -84,7 +84,7 @@ function send(connectionId: string, edits: readonly SettingEdit[]): Promise<Valu
       },
     }) => ({ path, data, version, shown: { czxid, ctime } }),
   );
-  return backend().call('many.writeValues', { connectionId, changes });
+  return backend().call('bulkEdit.writeValues', { connectionId, changes });
 }
 
 /**

@@ -82,7 +82,7 @@ export class MonitoredConnection implements RoundReader {
 
   /** Tells the views. */
   changed(): void {
-    this.#parts.tell('monitoring.changed', this.state());
+    this.#parts.tell('health.changed', this.state());
   }
 
   everyMs(): number {
@@ -101,7 +101,7 @@ export class MonitoredConnection implements RoundReader {
         .then((written) => written && this.#troubles.delete('history'), this.#noting('history'));
       this.changed();
       for (const each of news) {
-        tell('monitoring.news', { connectionId, desktop: this.monitor.rules.desktop, news: each });
+        tell('health.news', { connectionId, desktop: this.monitor.rules.desktop, news: each });
         this.#outbox.send(receiversOf(this.monitor.rules, messenger, clock), messageOf(target().name, each));
       }
     } catch (error) {

@@ -46,7 +46,7 @@ function readRules(text: string): Rules {
   return rules;
 }
 
-/** Behind the calls `monitoring.*`. */
+/** Behind the calls `health.*`. */
 export class MonitoringService {
   readonly #parts: MonitoringParts;
   readonly #monitored = new Map<string, MonitoredConnection>();
@@ -59,7 +59,7 @@ export class MonitoringService {
     this.#parts = parts;
     this.#stopListening = parts.events.on((event) => {
       if (event.name === 'connections.changed') this.#begin(event.payload.connectionId);
-      else if (event.name === 'transfer.job') this.#noteJob(event.payload);
+      else if (event.name === 'jobs.changed') this.#noteJob(event.payload);
     });
     parts.connections.onClosed((connectionId) => this.#end(connectionId));
     parts.profiles.changed.on(({ before, now }) => {
@@ -68,12 +68,12 @@ export class MonitoringService {
   }
 
   readonly handlers: HandlersOf<keyof typeof monitoringCommands> = {
-    'monitoring.state': async ({ connectionId }) => (await this.#get(connectionId)).state(),
-    'monitoring.span': async ({ connectionId, fromMs, toMs, pointsMax }) =>
+    'health.state': async ({ connectionId }) => (await this.#get(connectionId)).state(),
+    'health.span': async ({ connectionId, fromMs, toMs, pointsMax }) =>
       (await this.#get(connectionId)).stored.timeline.span(fromMs, toMs, pointsMax),
-    'monitoring.saveRules': async ({ connectionId, rules }) =>
+    'health.saveRules': async ({ connectionId, rules }) =>
       (await this.#get(connectionId)).saveRules(readRules(rules)).then(() => null),
-    'monitoring.check': async ({ connectionId }, { signal }) => {
+    'health.check': async ({ connectionId }, { signal }) => {
       const { connections, cluster } = this.#parts;
       const { rules } = (await this.#get(connectionId)).monitor;
       const connection = connections.get(connectionId);
@@ -88,7 +88,7 @@ export class MonitoringService {
         signal,
       );
     },
-    'monitoring.testDelivery': ({ connectionId, rules }) => {
+    'health.testDelivery': ({ connectionId, rules }) => {
       const {
         ports: { monitoring, clock },
         connections,
@@ -100,7 +100,7 @@ export class MonitoringService {
         clock.wallMs(),
       );
     },
-    'monitoring.silence': async ({ connectionId, key, forMs }) => {
+    'health.silence': async ({ connectionId, key, forMs }) => {
       const monitored = await this.#get(connectionId);
       monitored.monitor.alarms.silence(key, forMs === 0 ? null : this.#parts.ports.clock.wallMs() + forMs);
       monitored.changed();

@@ -27,35 +27,35 @@ function isOver(alarm: Alarm): boolean {
 const alarms = computed(() => state.alarms.map((alarm) => ({ alarm, ...wordFinding(alarm, servers) })));
 const pending = computed(() => state.pending.filter((alarm) => !isOver(alarm)));
 const unmeasured = computed(() =>
-  state.unmeasured.map((rule) => t(`monitoring.rules.names.${rule as RuleName}`)).join(t('health.between')),
+  state.unmeasured.map((rule) => t(`health.rules.names.${rule as RuleName}`)).join(t('health.between')),
 );
 const when = (atMs: number): { time: string } => ({ time: shortTime(atMs, state.atMs ?? atMs) });
 
 function toggleSilence({ key, silentUntilMs }: Alarm): void {
   monitoring
     .silence(state.connectionId, key, silentUntilMs === null ? HOUR : 0)
-    .catch((thrown: unknown) => toasts.fail(t('monitoring.actionFailed'), thrown));
+    .catch((thrown: unknown) => toasts.fail(t('health.actionFailed'), thrown));
 }
 </script>
 
 <template>
-  <p v-if="alarms.length + pending.length === 0" class="muted">{{ t('monitoring.alarms.none') }}</p>
+  <p v-if="alarms.length + pending.length === 0" class="muted">{{ t('health.alarms.none') }}</p>
   <ul>
     <template v-for="{ alarm, title, why, next } in alarms" :key="alarm.key">
       <FindingRow
         :tone="isOver(alarm) ? 'note' : alarm.tone"
         :confidence="alarm.confidence"
         :title="title"
-        :text="isOver(alarm) ? t('monitoring.alarms.recovered') : why"
+        :text="isOver(alarm) ? t('health.alarms.recovered') : why"
         >{{ title }}
-        <span class="muted since">{{ t('monitoring.alarms.since', when(alarm.sinceMs)) }}</span></FindingRow
+        <span class="muted since">{{ t('health.alarms.since', when(alarm.sinceMs)) }}</span></FindingRow
       >
       <FindingAdvice :connection-id="state.connectionId" :finding="alarm" :point="alarm.rule" :advice="next">
         <button type="button" class="link" @click="toggleSilence(alarm)">
           {{
             alarm.silentUntilMs === null
-              ? t('monitoring.alarms.silence')
-              : t('monitoring.alarms.silent', when(alarm.silentUntilMs))
+              ? t('health.alarms.silence')
+              : t('health.alarms.silent', when(alarm.silentUntilMs))
           }}
         </button>
       </FindingAdvice>
@@ -66,14 +66,14 @@ function toggleSilence({ key, silentUntilMs }: Alarm): void {
       :key="`pending ${alarm.key}`"
       tone="note"
       :title="wordFinding(alarm, servers).title"
-      :text="t('monitoring.alarms.pending', { time: time(alarm.sinceMs) })"
+      :text="t('health.alarms.pending', { time: time(alarm.sinceMs) })"
     />
-    <FindingRow v-if="unmeasured" tone="note" :title="t('monitoring.alarms.unmeasured')" :text="unmeasured" />
+    <FindingRow v-if="unmeasured" tone="note" :title="t('health.alarms.unmeasured')" :text="unmeasured" />
     <FindingRow
       v-for="({ part, reason }, index) in state.troubles"
       :key="index"
       tone="risky"
-      :title="t(`monitoring.troubles.${part}`)"
+      :title="t(`health.troubles.${part}`)"
       :text="reason"
     />
   </ul>

@@ -33,10 +33,10 @@ const checkup = computed(() => monitoring.checkupOf(connectionId));
 const pointsIn = (wanted: string): Checkup['points'] =>
   checkup.value?.points.filter(({ state }) => state === wanted) ?? [];
 const words: ReportWords = {
-  heading: (state) => t(`monitoring.headings.${state}`),
-  point: (point) => t(`monitoring.points.${point}`),
+  heading: (state) => t(`health.headings.${state}`),
+  point: (point) => t(`health.points.${point}`),
   notKnown: (point, reason, needs) =>
-    t('monitoring.notKnown', { point, reason: t(`monitoring.reasons.${reason}`, { needs }) }),
+    t('health.notKnown', { point, reason: t(`health.reasons.${reason}`, { needs }) }),
   confidence: wordConfidence,
   finding: (finding) => wordFinding(finding, servers),
 };
@@ -49,7 +49,7 @@ const rows = computed(() =>
   ),
 );
 const summary = ({ points, atMs, requests }: Checkup): string =>
-  t('monitoring.checkup.summary', {
+  t('health.checkup.summary', {
     all: points.length,
     wrong: pointsIn('wrong').length,
     risky: pointsIn('risky').length,
@@ -77,17 +77,17 @@ function saveReport(whole: Checkup): void {
 </script>
 
 <template>
-  <section class="checkup" :aria-label="t('monitoring.checkup.title')">
+  <section class="checkup" :aria-label="t('health.checkup.title')">
     <header>
-      <h3 class="part-title">{{ t('monitoring.checkup.title') }}</h3>
+      <h3 class="part-title">{{ t('health.checkup.title') }}</h3>
       <Button size="small" @click="running ? running.abort() : run()">{{
-        t(running ? 'common.cancel' : checkup ? 'monitoring.checkup.again' : 'monitoring.checkup.run')
+        t(running ? 'common.cancel' : checkup ? 'health.checkup.again' : 'health.checkup.run')
       }}</Button>
     </header>
     <p class="muted" role="status">
-      {{ running ? t('monitoring.checkup.running') : checkup ? summary(checkup) : t('monitoring.checkup.about') }}
+      {{ running ? t('health.checkup.running') : checkup ? summary(checkup) : t('health.checkup.about') }}
     </p>
-    <ErrorNote v-if="failure" :failure="failure" :title="t('monitoring.checkup.failed')" />
+    <ErrorNote v-if="failure" :failure="failure" :title="t('health.checkup.failed')" />
     <template v-if="checkup">
       <ul>
         <template v-for="({ point, finding, title, why, next }, index) in rows" :key="index">
@@ -96,7 +96,7 @@ function saveReport(whole: Checkup): void {
             :confidence="finding.confidence"
             :tone="finding.tone"
             :title="title"
-            :text="t('monitoring.checkup.asAlarm')"
+            :text="t('health.checkup.asAlarm')"
           />
           <FindingRow
             v-else
@@ -104,7 +104,7 @@ function saveReport(whole: Checkup): void {
             :tone="finding.tone"
             :title="title"
             :text="why"
-            :repair="t('monitoring.checkup.repair')"
+            :repair="t('health.checkup.repair')"
             @repair="opened = opened === index ? -1 : index"
           />
           <FindingAdvice
@@ -119,7 +119,7 @@ function saveReport(whole: Checkup): void {
       <details v-for="state in FOLDED.filter((each) => pointsIn(each).length > 0)" :key="state" class="muted">
         <summary>
           {{
-            t('monitoring.checkup.group', { heading: t(`monitoring.headings.${state}`), count: pointsIn(state).length })
+            t('health.checkup.group', { heading: t(`health.headings.${state}`), count: pointsIn(state).length })
           }}
         </summary>
         <ul>
@@ -127,7 +127,7 @@ function saveReport(whole: Checkup): void {
         </ul>
       </details>
       <button type="button" class="link report" @click="saveReport(checkup)">
-        {{ t('monitoring.checkup.report') }}
+        {{ t('health.checkup.report') }}
       </button>
     </template>
   </section>

@@ -28,9 +28,9 @@ function show(): void {
   <li class="advice">
     <p class="selectable">{{ advice }}</p>
     <button v-if="view !== 'health'" type="button" class="link" @click="show">
-      {{ t(`monitoring.open.${view}`) }}
+      {{ t(`health.open.${view}`) }}
     </button>
-    <a v-if="source" class="link" :href="source" target="_blank" rel="noreferrer">{{ t('monitoring.open.source') }}</a>
+    <a v-if="source" class="link" :href="source" target="_blank" rel="noreferrer">{{ t('health.open.source') }}</a>
     <slot />
   </li>
 </template>

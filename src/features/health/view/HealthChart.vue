@@ -67,9 +67,9 @@ function briefName(server = ''): string {
 
 const terms = computed(() =>
   termsOf(span, axis.value).map((term) => {
-    const server = term.leader === null ? t('monitoring.chart.none') : shortName(term.leader, span.servers);
+    const server = term.leader === null ? t('health.chart.none') : shortName(term.leader, span.servers);
     const title =
-      term.leader === null || term.epoch === null ? server : t('monitoring.chart.epoch', { server, epoch: term.epoch });
+      term.leader === null || term.epoch === null ? server : t('health.chart.epoch', { server, epoch: term.epoch });
     return {
       ...term,
       title,
@@ -145,7 +145,7 @@ function readOut({ metric, top, limit }: ChartRow, index: number): { value: stri
     value: text(overall),
     note:
       before !== null && isNear
-        ? t('monitoring.chart.before', { value: text(figuresAt(before, metric, then).overall) })
+        ? t('health.chart.before', { value: text(figuresAt(before, metric, then).overall) })
         : '',
     bad: false,
   };
@@ -156,7 +156,7 @@ const spoken = computed(() =>
     dateTime(atMs.value),
     ...readOuts.value.map(
       ({ value, note }, index) =>
-        `${t(`monitoring.metrics.${(rows.value[index] as ChartRow).metric}.name`)} ${value} ${note}`,
+        `${t(`health.metrics.${(rows.value[index] as ChartRow).metric}.name`)} ${value} ${note}`,
     ),
   ].join(t('health.between')),
 );
@@ -198,7 +198,7 @@ function onKey(event: KeyboardEvent): void {
     class="chart"
     tabindex="0"
     role="slider"
-    :aria-label="t('monitoring.chart.label')"
+    :aria-label="t('health.chart.label')"
     :aria-valuemin="0"
     :aria-valuemax="times.length - 1"
     :aria-valuenow="at"
@@ -212,14 +212,14 @@ function onKey(event: KeyboardEvent): void {
     @blur="pointer = null"
   >
     <svg ref="svg" :width="width" :height="bottom + LAYOUT.axis" aria-hidden="true">
-      <text y="14">{{ t('monitoring.chart.leader') }}</text>
+      <text y="14">{{ t('health.chart.leader') }}</text>
       <g v-for="(term, index) in terms" :key="index" class="term" :class="{ none: term.leader === null }">
         <title>{{ term.title }}</title>
         <rect :x="term.x" :width="Math.max(2, term.width - 2)" height="20" rx="3" />
         <text class="small" :x="term.x + 7" y="14">{{ term.text }}</text>
       </g>
       <text class="small end" :x="width" y="14">{{ time(atMs) }}</text>
-      <text y="42">{{ t('monitoring.chart.events') }}</text>
+      <text y="42">{{ t('health.chart.events') }}</text>
       <g v-for="tick in ticks" :key="tick.x">
         <path class="grid" :d="`M${Math.round(tick.x) + 0.5} ${LAYOUT.head}V${bottom}`" />
         <text class="small tick" :x="tick.x" :y="bottom + 16">{{ tick.text }}</text>
@@ -236,8 +236,8 @@ function onKey(event: KeyboardEvent): void {
         :data-metric="row.metric"
         :transform="`translate(0 ${LAYOUT.head + index * LAYOUT.row})`"
       >
-        <text y="21">{{ t(`monitoring.metrics.${row.metric}.name`) }}</text>
-        <text class="small" y="37">{{ t(`monitoring.metrics.${row.metric}.unit`) }}</text>
+        <text y="21">{{ t(`health.metrics.${row.metric}.name`) }}</text>
+        <text class="small" y="37">{{ t(`health.metrics.${row.metric}.unit`) }}</text>
         <path v-if="row.paths.beyond" class="limit" :d="`M${axis.left} ${yOf(row.top, row.limit)}H${axis.right}`" />
         <path v-for="stroke in STROKES" :key="stroke" class="line" :class="stroke" :d="row.paths[stroke]" />
         <text class="value end" :x="width" y="21">{{ readOuts[index]?.value }}</text>

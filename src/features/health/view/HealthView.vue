@@ -61,7 +61,7 @@ const health = computed(() => ensembles.of(connectionId));
 const rulesText = computed(() => state.value?.rules ?? '');
 const rules = computed(() => parseRules(rulesText.value).rules);
 const spans = computed(() =>
-  (Object.keys(SPANS) as (keyof typeof SPANS)[]).map((value) => ({ value, label: t(`monitoring.spans.${value}`) })),
+  (Object.keys(SPANS) as (keyof typeof SPANS)[]).map((value) => ({ value, label: t(`health.spans.${value}`) })),
 );
 const events = computed(() => shown.value?.span.events.toReversed() ?? []);
 const isKeeper = computed(() => cluster.of(connectionId).status?.isKeeper === true);
@@ -72,15 +72,15 @@ const missing = computed(() => {
 });
 
 const title = computed(() => {
-  if (state.value?.atMs == null) return t('monitoring.reading');
+  if (state.value?.atMs == null) return t('health.reading');
   const { alarms, pending, atMs, quietSinceMs } = state.value;
   const worst = [...alarms, ...pending.filter(({ rule }) => AVAILABILITY_RULES.includes(rule))].find(
     (alarm) => health.value === null || !hasRecovered(alarm, health.value),
   );
   if (worst !== undefined) return wordFinding(worst, servers.value).title + wordConfidence(worst.confidence);
-  if (alarms.length > 0) return t('monitoring.recovered');
+  if (alarms.length > 0) return t('health.recovered');
   const quietMs = atMs - (quietSinceMs ?? atMs);
-  return quietMs < 2 * MINUTE ? t('monitoring.quiet') : t('monitoring.quietFor', { time: format.span(quietMs) });
+  return quietMs < 2 * MINUTE ? t('health.quiet') : t('health.quietFor', { time: format.span(quietMs) });
 });
 
 async function save(kind: 'png' | 'csv' | 'json'): Promise<void> {
@@ -98,9 +98,9 @@ async function save(kind: 'png' | 'csv' | 'json'): Promise<void> {
 const saving = computed(() =>
   (['png', 'csv', 'json'] as const).map((id) => ({
     id,
-    label: t(`monitoring.save.${id}`),
+    label: t(`health.save.${id}`),
     disabled: chart.value === null,
-    run: () => void save(id).catch((thrown: unknown) => toasts.fail(t('monitoring.actionFailed'), thrown)),
+    run: () => void save(id).catch((thrown: unknown) => toasts.fail(t('health.actionFailed'), thrown)),
   })),
 );
 </script>
@@ -111,28 +111,28 @@ const saving = computed(() =>
     :title="title"
     :waiting="state?.atMs == null && app.settings.clusterPollMs > 0"
     :failure="failure"
-    :failed="t('monitoring.failed')"
+    :failed="t('health.failed')"
   >
     <template #tools>
-      <Switch v-model="chosen" :label="t('monitoring.span')" :options="spans" />
-      <Checkbox v-model="compare" :label="t('monitoring.compare')" />
+      <Switch v-model="chosen" :label="t('health.span')" :options="spans" />
+      <Checkbox v-model="compare" :label="t('health.compare')" />
       <Menu :items="saving" align="end"
         ><Button
           size="small"
           variant="ghost"
           :icon="Download"
-          :aria-label="t('monitoring.save.menu')"
-          :title="t('monitoring.save.menu')"
+          :aria-label="t('health.save.menu')"
+          :title="t('health.save.menu')"
       /></Menu>
     </template>
     <template #about>
       <HealthLine v-if="health" :view="health" />
       <span v-if="state?.atMs">{{ t('common.readAt', { time: format.time(state.atMs) }) }}</span>
       <span v-if="shown?.before">{{
-        t(shown.before.points.length > 0 ? 'monitoring.compared' : 'monitoring.notCompared')
+        t(shown.before.points.length > 0 ? 'health.compared' : 'health.notCompared')
       }}</span>
       <span v-if="zoom"
-        ><button type="button" class="link" @click="zoom = null">{{ t('monitoring.zoomOut') }}</button></span
+        ><button type="button" class="link" @click="zoom = null">{{ t('health.zoomOut') }}</button></span
       >
     </template>
     <ul v-if="missing && isKeeper">
@@ -155,38 +155,38 @@ const saving = computed(() =>
     <EmptyState
       v-else-if="shown && state?.atMs"
       compact
-      :title="t('monitoring.empty')"
-      :text="t('monitoring.emptyText')"
+      :title="t('health.empty')"
+      :text="t('health.emptyText')"
     />
     <template v-if="events.length > 0">
-      <h3 class="part part-title">{{ t('monitoring.chart.events') }}</h3>
+      <h3 class="part part-title">{{ t('health.chart.events') }}</h3>
       <ul class="events selectable">
         <li v-for="(event, index) in allEvents ? events : events.slice(0, EVENTS_SHOWN)" :key="index">
           <time class="numeric">{{ format.dateTime(event.atMs) }}</time>{{ eventText(event, servers) }}
         </li>
         <li v-if="!allEvents && events.length > EVENTS_SHOWN">
           <button type="button" class="link" @click="allEvents = true">
-            {{ count('monitoring.events.all', events.length) }}
+            {{ count('health.events.all', events.length) }}
           </button>
         </li>
       </ul>
     </template>
-    <h3 class="part part-title">{{ t('monitoring.servers') }}</h3>
-    <div><ClusterPanel :connection-id="connectionId" :aria-label="t('monitoring.servers')" /></div>
+    <h3 class="part part-title">{{ t('health.servers') }}</h3>
+    <div><ClusterPanel :connection-id="connectionId" :aria-label="t('health.servers')" /></div>
     <template #detail>
-      <aside v-if="state && connection" class="side" :aria-label="t('monitoring.alarms.title')">
+      <aside v-if="state && connection" class="side" :aria-label="t('health.alarms.title')">
         <header>
           <h3>
             {{
               state.alarms.length > 0
-                ? count('monitoring.alarms.count', state.alarms.length)
-                : t('monitoring.alarms.title')
+                ? count('health.alarms.count', state.alarms.length)
+                : t('health.alarms.title')
             }}
           </h3>
-          <button type="button" class="link" @click="editing = true">{{ t('monitoring.rules.open') }}</button>
+          <button type="button" class="link" @click="editing = true">{{ t('health.rules.open') }}</button>
         </header>
         <ul v-if="app.settings.clusterPollMs === 0">
-          <FindingRow tone="risky" :title="t('monitoring.byHand')" />
+          <FindingRow tone="risky" :title="t('health.byHand')" />
         </ul>
         <AlarmList v-else :state="state" :servers="servers" />
         <CheckupList :connection-id="connectionId" :name="connection.name" :servers="servers" />

@@ -58,19 +58,19 @@ const permission = ref<NotificationPermission>(notificationPermission());
 watch([() => form.webhooks, () => form.commands], () => (tested.value = false));
 
 const labelOf = (column: 'limit' | 'duration', name: RuleName): string =>
-  t('monitoring.rules.of', { column: t(`monitoring.rules.${column}`), rule: t(`monitoring.rules.names.${name}`) });
+  t('health.rules.of', { column: t(`health.rules.${column}`), rule: t(`health.rules.names.${name}`) });
 const valueProblem = (text: string, unit: Unit): string | undefined =>
   readValue(text, unit) === null
-    ? t('monitoring.rules.expected', { what: t(`monitoring.problems.${unit}`) })
+    ? t('health.rules.expected', { what: t(`health.problems.${unit}`) })
     : undefined;
 const problemIn = (field: 'paths' | 'webhooks' | 'commands'): string | undefined =>
   reading.value.problems[field] && wordProblem(reading.value.problems[field]);
 
 /** Why a rule cannot fire as things are. */
 function unarmedHint(name: RuleName): string | undefined {
-  if (name === 'delivery') return form.probe ? undefined : t('monitoring.rules.probeOff');
+  if (name === 'delivery') return form.probe ? undefined : t('health.rules.probeOff');
   return BEYOND_SRVR.includes(name) && monitoring.of(connection.connectionId)?.withoutFigures.length
-    ? t('monitoring.rules.untold')
+    ? t('health.rules.untold')
     : undefined;
 }
 
@@ -100,7 +100,7 @@ async function load(): Promise<void> {
   const file = await pickFile();
   if (file === null) return;
   const read = file.size > RULES_BYTES_MAX ? null : parseRulesFile(new Uint8Array(await file.arrayBuffer()));
-  complaints.value = read?.problems.slice(0, 3).map(wordProblem) ?? [t('monitoring.rules.tooLarge')];
+  complaints.value = read?.problems.slice(0, 3).map(wordProblem) ?? [t('health.rules.tooLarge')];
   if (read === null || read.problems.length > 0) return;
   Object.assign(form, formOf(read.rules));
   // Nobody allows writes without having seen it.
@@ -117,11 +117,11 @@ const files = computed(() => {
   const target = { release, job: 'zookeeper', packetBytesMax: connection.juteMaxBuffer };
   const saving = (id: 'file' | 'prometheus' | 'grafana', ending: string, text: (typed: Rules) => string) => ({
     id,
-    label: t(`monitoring.rules.${id}`),
+    label: t(`health.rules.${id}`),
     run: withRules((typed) => saveText(connection.name + ending, text(typed))),
   });
   return [
-    { id: 'load', label: t('monitoring.rules.load'), run: () => void attempt(load) },
+    { id: 'load', label: t('health.rules.load'), run: () => void attempt(load) },
     { id: 'line', kind: 'separator' as const },
     saving('file', '.rules', (typed) => formatRules(typed, true)),
     saving('prometheus', '-alerts.yml', (typed) => prometheusRules(typed, target)),
@@ -135,14 +135,14 @@ const files = computed(() => {
     v-model:open="open"
     persistent
     :width="620"
-    :title="t('monitoring.rules.title', { name: connection.name })"
-    :description="t('monitoring.rules.about')"
+    :title="t('health.rules.title', { name: connection.name })"
+    :description="t('health.rules.about')"
   >
     <div class="parts">
       <Switch
         v-model="part"
-        :label="t('monitoring.rules.title', { name: connection.name })"
-        :options="PARTS.map((value) => ({ value, label: t(`monitoring.rules.parts.${value}`) }))"
+        :label="t('health.rules.title', { name: connection.name })"
+        :options="PARTS.map((value) => ({ value, label: t(`health.rules.parts.${value}`) }))"
       />
       <button
         v-if="part === 'limits'"
@@ -150,18 +150,18 @@ const files = computed(() => {
         class="link"
         @click="form.settings = formOf(DEFAULT_RULES).settings"
       >
-        {{ t('monitoring.rules.reset') }}
+        {{ t('health.rules.reset') }}
       </button>
     </div>
     <div v-if="part === 'limits'" class="part limits">
-      <span class="head table-head">{{ t('monitoring.rules.rule') }}</span><span class="head table-head">{{
-        t('monitoring.rules.limit')
+      <span class="head table-head">{{ t('health.rules.rule') }}</span><span class="head table-head">{{
+        t('health.rules.limit')
       }}</span
-      ><span class="head table-head">{{ t('monitoring.rules.duration') }}</span>
+      ><span class="head table-head">{{ t('health.rules.duration') }}</span>
       <template v-for="setting in form.settings" :key="setting.name">
         <Checkbox
           v-model="setting.on"
-          :label="t(`monitoring.rules.names.${setting.name}`)"
+          :label="t(`health.rules.names.${setting.name}`)"
           :hint="unarmedHint(setting.name)"
         />
         <TextField
@@ -185,65 +185,65 @@ const files = computed(() => {
         v-model="form.paths"
         mono
         :rows="7"
-        :label="t('monitoring.rules.paths')"
-        :hint="t('monitoring.rules.pathsHint')"
+        :label="t('health.rules.paths')"
+        :hint="t('health.rules.pathsHint')"
         :placeholder="EXAMPLES"
         :problem="problemIn('paths')"
       />
       <Checkbox
         v-model="form.probe"
         :disabled="connection.readOnly && !form.probe"
-        :label="t('monitoring.rules.probe')"
-        :hint="t(connection.readOnly ? 'monitoring.rules.probeReadOnly' : 'monitoring.rules.probeHint')"
+        :label="t('health.rules.probe')"
+        :hint="t(connection.readOnly ? 'health.rules.probeReadOnly' : 'health.rules.probeHint')"
       />
       <TextField
         v-if="form.probe"
         v-model="form.probePath"
         mono
-        :label="t('monitoring.rules.probePath')"
+        :label="t('health.rules.probePath')"
         :problem="
-          reading.badProbePath ? t('monitoring.rules.expected', { what: t('search.expected.path') }) : undefined
+          reading.badProbePath ? t('health.rules.expected', { what: t('search.expected.path') }) : undefined
         "
       />
     </div>
     <div v-else class="part">
       <Checkbox
         v-model="form.desktop"
-        :label="t('monitoring.rules.desktop')"
-        :hint="permission === 'denied' ? t('monitoring.rules.desktopDenied') : undefined"
+        :label="t('health.rules.desktop')"
+        :hint="permission === 'denied' ? t('health.rules.desktopDenied') : undefined"
       />
       <p v-if="form.desktop && permission === 'default'">
-        <Button size="small" @click="allow">{{ t('monitoring.rules.allow') }}</Button>
+        <Button size="small" @click="allow">{{ t('health.rules.allow') }}</Button>
       </p>
       <TextField
         v-model="form.webhooks"
         mono
         :rows="2"
-        :label="t('monitoring.rules.webhooks')"
-        :hint="t('monitoring.rules.webhooksHint')"
+        :label="t('health.rules.webhooks')"
+        :hint="t('health.rules.webhooksHint')"
         :problem="problemIn('webhooks')"
       />
       <TextField
         v-model="form.commands"
         mono
         :rows="2"
-        :label="t('monitoring.rules.commands')"
-        :hint="t('monitoring.rules.commandsHint')"
+        :label="t('health.rules.commands')"
+        :hint="t('health.rules.commandsHint')"
         :problem="problemIn('commands')"
       />
       <p>
         <Button size="small" :busy="busy" :disabled="(form.webhooks + form.commands).trim() === ''" @click="sendTest">{{
-          t('monitoring.rules.test')
+          t('health.rules.test')
         }}</Button>
       </p>
-      <p role="status">{{ tested ? t('monitoring.rules.tested') : '' }}</p>
+      <p role="status">{{ tested ? t('health.rules.tested') : '' }}</p>
     </div>
     <p v-for="complaint in complaints" :key="complaint" class="complaint selectable" role="alert">{{ complaint }}</p>
-    <ErrorNote v-if="failure" :failure="failure" :title="t('monitoring.actionFailed')" />
+    <ErrorNote v-if="failure" :failure="failure" :title="t('health.actionFailed')" />
     <template #footer>
       <span class="files"
         ><Menu :items="files"
-          ><Button>{{ t('monitoring.rules.files') }}</Button></Menu
+          ><Button>{{ t('health.rules.files') }}</Button></Menu
         ></span
       >
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>

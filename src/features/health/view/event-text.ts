@@ -9,14 +9,14 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 export function eventText(event: HealthEvent, servers: readonly string[]): string {
   const { t, any } = useText();
   if (event.kind === 'job') return any(`transfer.kinds.${event.job}`) ?? event.job;
-  if (event.kind === 'majorityLost') return t('monitoring.events.majorityLost') + wordConfidence(event.confidence);
+  if (event.kind === 'majorityLost') return t('health.events.majorityLost') + wordConfidence(event.confidence);
   if ('finding' in event)
     return (
-      t(`monitoring.events.${event.kind}`, { title: wordFinding(event.finding, servers).title }) +
+      t(`health.events.${event.kind}`, { title: wordFinding(event.finding, servers).title }) +
       wordConfidence(event.finding.confidence)
     );
   const server = shortName(event.server, servers) || '?';
   if (event.kind === 'election' && event.leaderlessMs !== null)
-    return t('monitoring.events.leaderless', { server, time: formatValue(event.leaderlessMs, 'ms') });
-  return t(`monitoring.events.${event.kind}`, { server });
+    return t('health.events.leaderless', { server, time: formatValue(event.leaderlessMs, 'ms') });
+  return t(`health.events.${event.kind}`, { server });
 }

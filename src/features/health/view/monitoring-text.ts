@@ -21,8 +21,8 @@ export function shortName(server: string, all: readonly string[]): string {
 export function wordFinding(finding: Parameters<typeof paramsOf>[0], servers: readonly string[]): FindingText {
   const params = paramsOf(finding, (server) => shortName(server, servers));
   const part = (name: keyof FindingText): string =>
-    (params['product'] === 'keeper' ? any(`monitoring.keeperFindings.${finding.code}.${name}`, params) : undefined) ??
-    any(`monitoring.findings.${finding.code}.${name}`, params) ??
+    (params['product'] === 'keeper' ? any(`health.keeperFindings.${finding.code}.${name}`, params) : undefined) ??
+    any(`health.findings.${finding.code}.${name}`, params) ??
     finding.code;
   return { title: part('title'), why: part('why'), next: part('next') };
 }
@@ -34,8 +34,8 @@ export function wordConfidence(confidence: Confidence): string {
 
 /** What is wrong with a line of rules. */
 export function wordProblem({ line, expected }: RulesProblem): string {
-  return t('monitoring.rules.line', {
+  return t('health.rules.line', {
     line,
-    what: typeof expected === 'string' ? t(`monitoring.problems.${expected}`) : t(`search.expected.${expected.filter}`),
+    what: typeof expected === 'string' ? t(`health.problems.${expected}`) : t(`search.expected.${expected.filter}`),
   });
 }

@@ -17,14 +17,14 @@ import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 export const notificationPermission = (): NotificationPermission =>
   'Notification' in globalThis ? Notification.permission : 'denied';
 
-function announce({ connectionId, desktop, news: { state, alarm } }: EventPayload<'monitoring.news'>): void {
+function announce({ connectionId, desktop, news: { state, alarm } }: EventPayload<'health.news'>): void {
   const { t } = useText();
   const workbench = useWorkbenchStore();
   const connection = useConnectionsStore().byId.get(connectionId);
   if (connection === undefined) return;
   const { title: statement, why } = wordFinding(alarm, connection.servers);
   const title = statement + wordConfidence(alarm.confidence);
-  const text = t(`monitoring.events.${state}`, { title });
+  const text = t(`health.events.${state}`, { title });
   const show = (): void => {
     activateWindow();
     workbench.show(connectionId);
@@ -37,7 +37,7 @@ function announce({ connectionId, desktop, news: { state, alarm } }: EventPayloa
     }).onclick = show;
   } else if (state === 'firing') {
     useToastsStore().say(t('health.news', { name: connection.name, text: title }), 'info', {
-      label: t('monitoring.alarms.show'),
+      label: t('health.alarms.show'),
       run: show,
     });
   }
@@ -48,8 +48,8 @@ export const useMonitoringStore = defineStore('monitoring', () => {
   const states = shallowReactive(new Map<string, MonitorState>());
   const checkups = shallowReactive(new Map<string, Checkup>());
 
-  backend().on('monitoring.changed', (state) => states.set(state.connectionId, state));
-  backend().on('monitoring.news', announce);
+  backend().on('health.changed', (state) => states.set(state.connectionId, state));
+  backend().on('health.news', announce);
   useConnectionsStore().onClosed((connectionId) => {
     states.delete(connectionId);
     checkups.delete(connectionId);
@@ -59,18 +59,18 @@ export const useMonitoringStore = defineStore('monitoring', () => {
     of: (connectionId: string): MonitorState | undefined => states.get(connectionId),
     checkupOf: (connectionId: string): Checkup | undefined => checkups.get(connectionId),
     async read(connectionId: string): Promise<void> {
-      states.set(connectionId, await backend().call('monitoring.state', { connectionId }));
+      states.set(connectionId, await backend().call('health.state', { connectionId }));
     },
     async check(connectionId: string, signal: AbortSignal): Promise<void> {
-      checkups.set(connectionId, await backend().call('monitoring.check', { connectionId }, { signal }));
+      checkups.set(connectionId, await backend().call('health.check', { connectionId }, { signal }));
     },
     span: (connectionId: string, fromMs: number, toMs: number, pointsMax: number): Promise<HealthSpan> =>
-      backend().call('monitoring.span', { connectionId, fromMs, toMs, pointsMax }),
+      backend().call('health.span', { connectionId, fromMs, toMs, pointsMax }),
     saveRules: (connectionId: string, rules: string): Promise<null> =>
-      backend().call('monitoring.saveRules', { connectionId, rules }),
+      backend().call('health.saveRules', { connectionId, rules }),
     testDelivery: (connectionId: string, rules: string): Promise<string[]> =>
-      backend().call('monitoring.testDelivery', { connectionId, rules }),
+      backend().call('health.testDelivery', { connectionId, rules }),
     silence: (connectionId: string, key: string, forMs: number): Promise<null> =>
-      backend().call('monitoring.silence', { connectionId, key, forMs }),
+      backend().call('health.silence', { connectionId, key, forMs }),
   };
 });

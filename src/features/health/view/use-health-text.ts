@@ -81,7 +81,7 @@ export function useHealthText(): HealthText {
   /** The verdict already says what the availability alarms say. Two leaders are not part of it. */
   function alarmCount({ alarms }: HealthView): string[] {
     const { length } = alarms.filter(({ rule, code }) => code === 'twoLeaders' || !AVAILABILITY_RULES.includes(rule));
-    return length === 0 ? [] : [count('monitoring.alarms.count', length)];
+    return length === 0 ? [] : [count('health.alarms.count', length)];
   }
 
   function line(view: HealthView): string {

@@ -1,5 +1,5 @@
 /**
- * The stages of the app's local ensembles, and the handlers of `stage.*`.
+ * The stages of the app's local ensembles, and the handlers of `lab.*`.
  * Must hold: one thing at a time is done to a stage; no server is left behind a proxy that is gone.
  */
 
@@ -15,7 +15,7 @@ import { resetStage } from './reset.ts';
 import { runScript } from './run-script.ts';
 import { Stage, stepFailed, type StageParts } from './stage.ts';
 
-export type StageHandlers = HandlersOf<Extract<CommandName, `stage.${string}`>>;
+export type StageHandlers = HandlersOf<Extract<CommandName, `lab.${string}`>>;
 
 /** What the keeper of the local ensembles does for their stages. */
 export interface StageKeeper {
@@ -43,21 +43,21 @@ export class Stages {
   readonly #work = new Map<string, Map<Promise<unknown>, () => void>>();
 
   readonly handlers: StageHandlers = {
-    'stage.open': ({ labId }, { signal }) => this.#inTurn(labId, signal, () => this.#begin(labId)),
-    'stage.close': async ({ labId }) => {
+    'lab.open': ({ labId }, { signal }) => this.#inTurn(labId, signal, () => this.#begin(labId)),
+    'lab.close': async ({ labId }) => {
       if (await this.close(labId)) await this.#keeper.start(labId);
       return null;
     },
-    'stage.read': ({ labId, after }) => {
+    'lab.read': ({ labId, after }) => {
       const stage = this.#open.get(labId);
       const step = this.#steps.get(labId);
       return stage === undefined
         ? null
         : { state: { ...stage.state, ...(step && { step }) }, events: stage.seen.after(after) };
     },
-    'stage.run': ({ labId, script }, { signal }) =>
+    'lab.run': ({ labId, script }, { signal }) =>
       this.#inTurn(labId, signal, (within) => this.#run(labId, script, within)),
-    'stage.reset': ({ labId, walkthrough }, { signal }) =>
+    'lab.reset': ({ labId, walkthrough }, { signal }) =>
       this.#inTurn(labId, signal, (within) => this.#reset(labId, walkthrough, within)),
   };
 

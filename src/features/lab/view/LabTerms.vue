@@ -8,7 +8,7 @@ const { terms } = defineProps<{ terms: readonly Term[] }>();
 const { t } = useText();
 const rows = computed(() =>
   terms.map((term) => {
-    const [word, ...meaning] = t(`stage.term.${term}`).split(/(?=[:：])/);
+    const [word, ...meaning] = t(`lab.term.${term}`).split(/(?=[:：])/);
     return { term, word, meaning: meaning.join('') };
   }),
 );

@@ -34,7 +34,7 @@ const below = (above: readonly string[]): number =>
 const yOf = (lane: string): number => below(lanes.slice(0, lanes.indexOf(lane)));
 const height = computed(() => below(lanes) + 6);
 const nameOf = (lane: string): string =>
-  isServerLane(lane) ? t('stage.server', { id: lane }) : lane === OTHER_CLIENTS ? t('stage.others') : lane;
+  isServerLane(lane) ? t('lab.server', { id: lane }) : lane === OTHER_CLIENTS ? t('lab.others') : lane;
 const tickText = (at: number): string => `${time(at)}.${String(Math.floor(at % 1_000)).padStart(3, '0')}`;
 const roles = computed(() => servers.filter(({ id }) => lanes.includes(String(id))));
 const scrolled = ref(0);
@@ -74,11 +74,11 @@ watch([() => chosen ?? deciding, () => layout.width], follow, { flush: 'post' })
   <div v-if="legend" class="legend">
     <span v-for="stroke in STROKES" :key="stroke"
       ><svg width="20" height="8" :class="stroke" aria-hidden="true"><path d="M0 4h16" /></svg
-      >{{ t(`stage.${stroke}`) }}</span
+      >{{ t(`lab.${stroke}`) }}</span
     >
-    <span>{{ t('stage.logged') }}</span>
-    <span>{{ t('stage.event') }}</span>
-    <span>{{ t('stage.lost') }}</span>
+    <span>{{ t('lab.logged') }}</span>
+    <span>{{ t('lab.event') }}</span>
+    <span>{{ t('lab.lost') }}</span>
   </div>
   <div class="chart">
     <svg class="names" width="80" :height="height" aria-hidden="true">
@@ -98,7 +98,7 @@ watch([() => chosen ?? deciding, () => layout.width], follow, { flush: 'post' })
       class="scroller"
       tabindex="0"
       role="img"
-      :aria-label="t('stage.lanes')"
+      :aria-label="t('lab.lanes')"
       @scroll="scrolled = scroller?.scrollLeft ?? 0"
     >
       <svg :width="layout.width" :height="height">

@@ -55,7 +55,7 @@ const own = computed<Recording['sessions']>((old) =>
   old !== undefined && Object.keys(old).length === Object.keys(names).length ? old : names,
 );
 const session = computed(() => live?.session ?? '');
-const sessions = computed(() => ({ ...own.value, [session.value]: t('stage.you') }));
+const sessions = computed(() => ({ ...own.value, [session.value]: t('lab.you') }));
 const marks = computed(() =>
   marksOf(
     source.value.filter((event) => reads.value || !isOthersRead(event, own.value)),
@@ -107,7 +107,7 @@ const save = (name: string, text: string): void => saveAsFile(name, new TextEnco
 const saving = computed(() => [
   {
     id: 'text',
-    label: t('stage.saveText'),
+    label: t('lab.saveText'),
     run: () =>
       save(
         'lab.txt',
@@ -116,7 +116,7 @@ const saving = computed(() => [
   },
   {
     id: 'json',
-    label: t('stage.saveJson'),
+    label: t('lab.saveJson'),
     run: () => save('lab-events.ndjson', writeRecording({ events: source.value, sessions: own.value })),
   },
 ]);
@@ -124,7 +124,7 @@ const saving = computed(() => [
 
 <template>
   <div>
-    <ol class="gist" :aria-label="t('stage.gist')">
+    <ol class="gist" :aria-label="t('lab.gist')">
       <li v-for="mark in gist" :key="mark.event.seq">
         <button
           type="button"
@@ -135,11 +135,11 @@ const saving = computed(() => [
         </button>
       </li>
     </ol>
-    <p v-if="outside" class="muted outside">{{ t('stage.apache') }}</p>
+    <p v-if="outside" class="muted outside">{{ t('lab.apache') }}</p>
     <div class="controls">
-      <h3>{{ t('stage.lanes') }}</h3>
+      <h3>{{ t('lab.lanes') }}</h3>
       <Badge v-if="live && held && chosen" tone="warning">{{
-        t('stage.heldAt', { time: time(chosen.event.at) })
+        t('lab.heldAt', { time: time(chosen.event.at) })
       }}</Badge>
       <Button
         v-if="live"
@@ -147,7 +147,7 @@ const saving = computed(() => [
         :variant="held ? 'primary' : 'ghost'"
         :icon="held ? Play : Pause"
         @click="held ? (held = null) : choose(chosen)"
-        >{{ t(held ? 'stage.live' : 'stage.hold') }}</Button
+        >{{ t(held ? 'lab.live' : 'lab.hold') }}</Button
       >
     </div>
     <LanesChart
@@ -160,28 +160,28 @@ const saving = computed(() => [
       @choose="choose"
     />
     <div class="controls">
-      <IconButton size="small" :icon="ChevronLeft" :label="t('stage.back')" @click="choose(marks[index - 1])" />
-      <IconButton size="small" :icon="ChevronRight" :label="t('stage.forth')" @click="choose(marks[index + 1])" />
+      <IconButton size="small" :icon="ChevronLeft" :label="t('lab.back')" @click="choose(marks[index - 1])" />
+      <IconButton size="small" :icon="ChevronRight" :label="t('lab.forth')" @click="choose(marks[index + 1])" />
       <input
         type="range"
         min="0"
         :max="marks.length - 1"
         :value="index"
-        :aria-label="t('stage.position')"
+        :aria-label="t('lab.position')"
         @input="slide"
       />
-      <Checkbox v-if="!outside" v-model="reads" :label="t('stage.reads')" />
+      <Checkbox v-if="!outside" v-model="reads" :label="t('lab.reads')" />
     </div>
     <p class="sentence selectable" role="status">{{ held && chosen ? sentence(chosen) : '' }}</p>
     <div class="controls">
-      <h3>{{ t('stage.story') }}</h3>
+      <h3>{{ t('lab.story') }}</h3>
       <Menu :items="saving" align="end"
-        ><Button size="small" variant="ghost">{{ t('stage.save') }}</Button></Menu
+        ><Button size="small" variant="ghost">{{ t('lab.save') }}</Button></Menu
       >
       <slot />
     </div>
     <slot name="note" />
-    <ol ref="list" :aria-label="t('stage.story')">
+    <ol ref="list" :aria-label="t('lab.story')">
       <li v-for="{ mark, at, text } in story" :key="mark.event.seq">
         <button
           type="button"

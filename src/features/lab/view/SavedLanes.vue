@@ -14,14 +14,14 @@ const outside = computed(() => saved.events.some(({ kind }) => kind === 'role'))
 </script>
 
 <template>
-  <ViewPage :label="t('view.lab.name')" :title="t('stage.savedTitle', { name: saved.name })">
+  <ViewPage :label="t('view.lab.name')" :title="t('lab.savedTitle', { name: saved.name })">
     <template #tools
-      ><Button size="small" @click="emit('close')">{{ t('stage.closeSaved') }}</Button></template
+      ><Button size="small" @click="emit('close')">{{ t('lab.closeSaved') }}</Button></template
     >
     <template #about>
-      <span>{{ count('stage.events', saved.events.length) }}</span>
+      <span>{{ count('lab.events', saved.events.length) }}</span>
       <span v-if="saved.passedOver.length > 0">{{
-        count('stage.passedOver', saved.passedOver.length, { line: saved.passedOver[0] ?? 0 })
+        count('lab.passedOver', saved.passedOver.length, { line: saved.passedOver[0] ?? 0 })
       }}</span>
     </template>
     <LanesSection :events="saved.events" :names="saved.sessions" :outside="outside" />

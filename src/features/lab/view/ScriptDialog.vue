@@ -25,17 +25,17 @@ async function run(): Promise<void> {
 </script>
 
 <template>
-  <Dialog v-model:open="open" :title="t('stage.scriptTitle')" :description="t('stage.scriptAbout')" :width="620">
-    <TextField v-model="stage.shown.script" :label="t('stage.scriptTitle')" hide-label mono :rows="12" />
+  <Dialog v-model:open="open" :title="t('lab.scriptTitle')" :description="t('lab.scriptAbout')" :width="620">
+    <TextField v-model="stage.shown.script" :label="t('lab.scriptTitle')" hide-label mono :rows="12" />
     <ErrorNote v-if="stage.shown.failure" class="mistakes" :failure="stage.shown.failure" />
     <details>
-      <summary>{{ t('stage.forms') }}</summary>
+      <summary>{{ t('lab.forms') }}</summary>
       <pre class="mono selectable">{{ forms }}</pre>
     </details>
     <template #footer>
-      <Button @click="pickFile().then(stage.openScript)">{{ t('stage.openScript') }}</Button>
-      <Button @click="save">{{ t('stage.save') }}</Button>
-      <Button variant="primary" @click="run">{{ t('stage.run') }}</Button>
+      <Button @click="pickFile().then(stage.openScript)">{{ t('lab.openScript') }}</Button>
+      <Button @click="save">{{ t('lab.save') }}</Button>
+      <Button variant="primary" @click="run">{{ t('lab.run') }}</Button>
     </template>
   </Dialog>
 </template>

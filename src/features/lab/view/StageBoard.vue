@@ -55,7 +55,7 @@ const arches = computed(() => {
       const height = (level + 0.6) * LEVEL;
       const share = (columns: number): string => `${(100 * columns) / servers.length}%`;
       const note = [delayMs > 0 && `${delayMs} ms`, lossPercent > 0 && `${lossPercent}%`].filter(Boolean).join(' ');
-      const label = t(cut ? 'stage.mendLine' : 'stage.cutLine', { a, b });
+      const label = t(cut ? 'lab.mendLine' : 'lab.cutLine', { a, b });
       return {
         ends: `${a} ${b}`,
         cut,
@@ -68,7 +68,7 @@ const arches = computed(() => {
 });
 
 const roleOf = (server: StageServer): string =>
-  isCutOff(state, server.id) ? t('stage.cutOff', { role: roleText(server) }) : roleText(server);
+  isCutOff(state, server.id) ? t('lab.cutOff', { role: roleText(server) }) : roleText(server);
 const addressOf = ({ clientPort }: StageServer): string => `127.0.0.1:${clientPort}`;
 function verbsOf(server: StageServer): ('kill' | 'pause' | 'resume' | 'start')[] {
   if (server.state === 'paused') return ['kill', 'resume'];
@@ -89,7 +89,7 @@ function unapplied({ id, zxid, role, state: running }: StageServer): { applied: 
 function clientsOf({ id, sessions }: StageServer): string {
   const n = sessions.filter((each) => each !== session && state.sessions[each] === undefined).length;
   const named = state.clients.filter(({ server }) => server === id).map(({ name }) => name);
-  return [...named, sessions.includes(session) && t('stage.you'), n > 0 && t('stage.unnamed', { n })]
+  return [...named, sessions.includes(session) && t('lab.you'), n > 0 && t('lab.unnamed', { n })]
     .filter(Boolean)
     .join(t('health.list'));
 }
@@ -97,12 +97,12 @@ function clientsOf({ id, sessions }: StageServer): string {
 function itemsOf({ id }: StageServer): MenuItem[] {
   const item = (line: string, label: string): MenuItem => ({ id: line, label, run: () => emit('line', line) });
   return [
-    ...[200, 2_000].map((ms) => item(`slow ${id} ${ms}ms`, t('stage.slow', { ms }))),
-    item(`lose ${id} 20%`, t('stage.lose')),
-    item(`cut ${id}`, t('stage.isolate')),
-    item(`heal ${id}`, t('stage.heal')),
-    item(`stop ${id}`, t('stage.stop')),
-    { id: 'remove', label: t('stage.remove'), danger: true, run: () => (leaving.value = id) },
+    ...[200, 2_000].map((ms) => item(`slow ${id} ${ms}ms`, t('lab.slow', { ms }))),
+    item(`lose ${id} 20%`, t('lab.lose')),
+    item(`cut ${id}`, t('lab.isolate')),
+    item(`heal ${id}`, t('lab.heal')),
+    item(`stop ${id}`, t('lab.stop')),
+    { id: 'remove', label: t('lab.remove'), danger: true, run: () => (leaving.value = id) },
   ];
 }
 
@@ -138,25 +138,25 @@ function remove(): void {
         v-for="server in state.servers"
         :key="server.id"
         role="group"
-        :aria-label="t('stage.server', { id: server.id })"
+        :aria-label="t('lab.server', { id: server.id })"
       >
         <div class="card" :class="[server.role, { apart: isCutOff(state, server.id) }]">
           <p>
-            <strong>{{ t('stage.server', { id: server.id }) }}</strong><span class="role">{{ roleOf(server) }}</span>
+            <strong>{{ t('lab.server', { id: server.id }) }}</strong><span class="role">{{ roleOf(server) }}</span>
           </p>
           <p class="facts">
             <span class="mono selectable">{{ addressOf(server) }}</span>
-            <span v-if="server.epoch !== null">{{ t('stage.epoch', { n: server.epoch }) }}</span>
+            <span v-if="server.epoch !== null">{{ t('lab.epoch', { n: server.epoch }) }}</span>
           </p>
-          <p v-if="unapplied(server)" class="facts" :title="t('stage.unappliedAbout')">
-            {{ t('stage.unapplied', unapplied(server) ?? {}) }}
+          <p v-if="unapplied(server)" class="facts" :title="t('lab.unappliedAbout')">
+            {{ t('lab.unapplied', unapplied(server) ?? {}) }}
           </p>
           <p v-else class="facts">
-            <span v-if="server.zxid !== null" :title="t('stage.term.zxid')"
-              >{{ t('stage.zxid') }} <span class="mono">{{ formatId(server.zxid) }}</span></span
+            <span v-if="server.zxid !== null" :title="t('lab.term.zxid')"
+              >{{ t('lab.zxid') }} <span class="mono">{{ formatId(server.zxid) }}</span></span
             >
-            <span v-if="behindBy(state, server) > 0">{{ t('stage.behind', { n: behindBy(state, server) }) }}</span>
-            <span v-else-if="awaitsFirstWrite(state, server)">{{ t('stage.current') }}</span>
+            <span v-if="behindBy(state, server) > 0">{{ t('lab.behind', { n: behindBy(state, server) }) }}</span>
+            <span v-else-if="awaitsFirstWrite(state, server)">{{ t('lab.current') }}</span>
           </p>
           <Button
             v-for="verb in verbsOf(server)"
@@ -165,18 +165,18 @@ function remove(): void {
             variant="ghost"
             :disabled="disabled"
             @click="emit('line', `${verb} ${server.id}`)"
-            >{{ t(`stage.${verb}`) }}</Button
+            >{{ t(`lab.${verb}`) }}</Button
           >
           <Button
             size="small"
             variant="ghost"
             :disabled="disabled || server.role === 'looking'"
-            :title="t('stage.writeAbout', { id: server.id })"
+            :title="t('lab.writeAbout', { id: server.id })"
             @click="emit('write', server.id)"
-            >{{ t('stage.write') }}</Button
+            >{{ t('lab.write') }}</Button
           >
           <Menu :items="itemsOf(server)"
-            ><Button size="small" variant="ghost" :disabled="disabled">{{ t('stage.more') }}</Button></Menu
+            ><Button size="small" variant="ghost" :disabled="disabled">{{ t('lab.more') }}</Button></Menu
           >
         </div>
         <p class="clients" :class="{ some: clientsOf(server) }">{{ clientsOf(server) }}</p>
@@ -184,9 +184,9 @@ function remove(): void {
     </div>
     <ConfirmDialog
       :open="leaving !== null"
-      :title="t('stage.removeTitle', { id: leaving ?? 0 })"
-      :text="t('stage.removeText')"
-      :confirm="t('stage.remove')"
+      :title="t('lab.removeTitle', { id: leaving ?? 0 })"
+      :text="t('lab.removeText')"
+      :confirm="t('lab.remove')"
       @update:open="leaving = null"
       @confirm="remove"
     />

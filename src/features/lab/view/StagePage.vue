@@ -74,38 +74,38 @@ const guided = computed(
 );
 const intro = computed(() =>
   lab.servers.length > 1
-    ? [t('stage.intro'), ...(lab.clients === true ? [t('stage.samplesRest')] : [])].join(' ')
-    : t('stage.alone'),
+    ? [t('lab.intro'), ...(lab.clients === true ? [t('lab.samplesRest')] : [])].join(' ')
+    : t('lab.alone'),
 );
 const title = computed(() => {
   const { state } = shown;
   const id = leader.value;
-  if (state === null || id === null) return t('stage.nobody');
-  if (!reachesQuorum(state, id)) return t('stage.leadsNobody', { id });
+  if (state === null || id === null) return t('lab.nobody');
+  if (!reachesQuorum(state, id)) return t('lab.leadsNobody', { id });
   const apart = state.servers.filter((server) => isCutOff(state, server.id)).map((server) => server.id);
-  if (apart.length > 0) return t('stage.leadsWithout', { id, apart: apart.join(t('health.list')) });
+  if (apart.length > 0) return t('lab.leadsWithout', { id, apart: apart.join(t('health.list')) });
   const n = servers.value.filter(({ role }) => role !== 'looking').length;
-  return t('stage.leads', { id, n, all: servers.value.length });
+  return t('lab.leads', { id, n, all: servers.value.length });
 });
 const progress = computed(() => {
   const { played, state } = shown;
-  if (played !== null && played !== 'running') return t(`stage.played.${played}`);
-  if (!state?.doing) return guided.value ? t('stage.guided') : '';
-  return played === 'running' && state.step ? t('stage.stepOf', { ...state.step, line: state.doing }) : state.doing;
+  if (played !== null && played !== 'running') return t(`lab.played.${played}`);
+  if (!state?.doing) return guided.value ? t('lab.guided') : '';
+  return played === 'running' && state.step ? t('lab.stepOf', { ...state.step, line: state.doing }) : state.doing;
 });
 /** One line, whatever happens: the switches below must not move under the pointer. */
 const notes = computed(() => {
   const trouble = obstacle.value
-    ? t(`stage.${obstacle.value}`)
-    : deserted.value && !guided.value && t('stage.electSoon');
+    ? t(`lab.${obstacle.value}`)
+    : deserted.value && !guided.value && t('lab.electSoon');
   const news = [
     progress.value,
     trouble,
-    waiting.value && !guided.value && t('stage.waiting', { names: waiting.value }),
+    waiting.value && !guided.value && t('lab.waiting', { names: waiting.value }),
   ].filter(Boolean);
   return [
     ...news,
-    ...(news.length < 2 ? [t('stage.quorum', { n: Math.floor(voters.value / 2) + 1, all: voters.value })] : []),
+    ...(news.length < 2 ? [t('lab.quorum', { n: Math.floor(voters.value / 2) + 1, all: voters.value })] : []),
   ].join(' · ');
 });
 const items = computed<MenuItem[]>(() => {
@@ -118,13 +118,13 @@ const items = computed<MenuItem[]>(() => {
   });
   const parts = ids.slice(1).map((_id, at) => ({ a: ids.slice(0, at + 1).join(), b: ids.slice(at + 1).join() }));
   return [
-    ...parts.map((sides) => line(`partition ${sides.a} ${sides.b}`, t('stage.part', sides))),
-    line('add server', t('stage.addServer')),
-    line('add observer', t('stage.addObserver')),
+    ...parts.map((sides) => line(`partition ${sides.a} ${sides.b}`, t('lab.part', sides))),
+    line('add server', t('lab.addServer')),
+    line('add observer', t('lab.addObserver')),
     { kind: 'separator', id: 'end' },
     {
       id: 'reset',
-      label: t('stage.reset'),
+      label: t('lab.reset'),
       disabled: guided.value || mending.value === '',
       run: () => void stage.byHand(mending.value),
     },
@@ -134,28 +134,28 @@ const items = computed<MenuItem[]>(() => {
 
 <template>
   <SavedLanes v-if="shown.saved" :saved="shown.saved" @close="shown.saved = null" />
-  <EmptyState v-else-if="shown.state === null" :icon="Microscope" :title="t('stage.title')" :text="intro">
+  <EmptyState v-else-if="shown.state === null" :icon="Microscope" :title="t('lab.title')" :text="intro">
     <Button v-if="lab.servers.length > 1" variant="primary" :busy="shown.busy > 0" @click="stage.open()">{{
-      t('stage.open')
+      t('lab.open')
     }}</Button>
-    <Button @click="openSaved">{{ t('stage.openSaved') }}</Button>
+    <Button @click="openSaved">{{ t('lab.openSaved') }}</Button>
     <ErrorNote v-if="shown.failure" :failure="shown.failure" />
     <UnopenedNote v-if="shown.unopened" :failure="shown.unopened" />
   </EmptyState>
   <ViewPage v-else class="stage" :label="t('view.lab.name')" :title="title">
     <template #tools>
       <Menu :items="items" align="end"
-        ><Button size="small" variant="ghost">{{ t('stage.ensemble') }}</Button></Menu
+        ><Button size="small" variant="ghost">{{ t('lab.ensemble') }}</Button></Menu
       >
-      <Button size="small" variant="ghost" :disabled="guided" @click="scripting = true">{{ t('stage.script') }}</Button>
-      <Button size="small" variant="ghost" @click="close">{{ t('stage.close') }}</Button>
+      <Button size="small" variant="ghost" :disabled="guided" @click="scripting = true">{{ t('lab.script') }}</Button>
+      <Button size="small" variant="ghost" @click="close">{{ t('lab.close') }}</Button>
     </template>
     <template #about>
       <span class="notes">
         <span class="truncate" :title="notes">{{ notes }}</span>
         <Button v-if="shown.state.doing" size="small" @click="stage.cancel()">{{ t('common.cancel') }}</Button>
         <Button v-if="shown.state.lines.length > 0 && !guided" size="small" @click="stage.byHand('heal')">{{
-          t('stage.mend')
+          t('lab.mend')
         }}</Button>
       </span>
     </template>
@@ -174,7 +174,7 @@ const items = computed<MenuItem[]>(() => {
       :live="{ servers, session, sceneAfter: shown.sceneAfter, tried: shown.tried }"
       :outside="lab.engine === 'apache'"
     >
-      <Button size="small" variant="ghost" @click="openSaved">{{ t('stage.openSaved') }}</Button>
+      <Button size="small" variant="ghost" @click="openSaved">{{ t('lab.openSaved') }}</Button>
       <template #note><UnopenedNote v-if="shown.unopened" :failure="shown.unopened" /></template>
     </LanesSection>
     <ScriptDialog v-model:open="scripting" :lab-id="lab.labId" />

@@ -14,7 +14,7 @@ watch(() => failure, show, { flush: 'post' });
 </script>
 
 <template>
-  <div ref="note" class="unopened"><ErrorNote :failure="failure" :title="t('stage.unopened')" /></div>
+  <div ref="note" class="unopened"><ErrorNote :failure="failure" :title="t('lab.unopened')" /></div>
 </template>
 
 <style scoped>

@@ -60,14 +60,14 @@ async function attempt(step: WalkthroughStep): Promise<void> {
 </script>
 
 <template>
-  <aside :aria-label="t('stage.walkthroughs')">
+  <aside :aria-label="t('lab.walkthroughs')">
     <template v-if="shown.walk && current">
       <p class="head muted">
-        {{ t('stage.walkOf', { n: shown.walk.index + 1, all: WALKTHROUGHS.length }) }}
-        <Button size="small" variant="ghost" @click="stage.leaveWalkthrough()">{{ t('stage.all') }}</Button>
+        {{ t('lab.walkOf', { n: shown.walk.index + 1, all: WALKTHROUGHS.length }) }}
+        <Button size="small" variant="ghost" @click="stage.leaveWalkthrough()">{{ t('lab.all') }}</Button>
       </p>
       <h2>{{ current.title[language] }}</h2>
-      <p v-if="shown.walk.guesses.length === 0" class="muted">{{ t('stage.guessFirst') }}</p>
+      <p v-if="shown.walk.guesses.length === 0" class="muted">{{ t('lab.guessFirst') }}</p>
       <Spinner v-if="shown.walk.phase === 'preparing'" />
       <ol v-else ref="steps" aria-live="polite">
         <li
@@ -80,11 +80,11 @@ async function attempt(step: WalkthroughStep): Promise<void> {
           </p>
           <template v-if="at < shown.walk.guesses.length">
             <p v-if="shown.walk.guesses[at] !== step.right" class="wrong">
-              {{ t('stage.wrong', answerOf(step, shown.walk.guesses[at])) }}
+              {{ t('lab.wrong', answerOf(step, shown.walk.guesses[at])) }}
             </p>
             <p class="verdict">
               {{
-                t(shown.walk.guesses[at] === step.right ? 'stage.right' : 'stage.answer', answerOf(step, step.right))
+                t(shown.walk.guesses[at] === step.right ? 'lab.right' : 'lab.answer', answerOf(step, step.right))
               }}
             </p>
             <p class="muted">{{ fill(step[language].why) }}</p>
@@ -96,27 +96,27 @@ async function attempt(step: WalkthroughStep): Promise<void> {
               }}
             </label>
             <Button type="submit" variant="primary" :disabled="guess === null" :busy="shown.busy > 0">{{
-              t('stage.try')
+              t('lab.try')
             }}</Button>
           </form>
         </li>
       </ol>
       <p v-if="shown.walk.phase === 'broken' || shown.walk.guesses.length === current.steps.length" class="head">
-        <Button @click="begin(shown.walk.index)">{{ t('stage.again') }}</Button>
+        <Button @click="begin(shown.walk.index)">{{ t('lab.again') }}</Button>
         <Button
           v-if="shown.walk.index + 1 < WALKTHROUGHS.length && shown.walk.phase === 'ready'"
           variant="primary"
           @click="begin(shown.walk.index + 1)"
-          >{{ t('stage.next') }}</Button
+          >{{ t('lab.next') }}</Button
         >
       </p>
-      <h3 class="muted">{{ t('stage.words') }}</h3>
+      <h3 class="muted">{{ t('lab.words') }}</h3>
       <LabTerms :terms="current.terms" />
     </template>
     <template v-else>
-      <h2>{{ t('stage.walkthroughs') }}</h2>
+      <h2>{{ t('lab.walkthroughs') }}</h2>
       <p class="muted">
-        {{ voters === WALKTHROUGH_VOTERS ? t('stage.walkAbout', { path: WALKTHROUGH_ROOT }) : t('stage.walkNeeds') }}
+        {{ voters === WALKTHROUGH_VOTERS ? t('lab.walkAbout', { path: WALKTHROUGH_ROOT }) : t('lab.walkNeeds') }}
       </p>
       <ol>
         <li v-for="({ title }, at) in WALKTHROUGHS" :key="at">
@@ -126,7 +126,7 @@ async function attempt(step: WalkthroughStep): Promise<void> {
         </li>
       </ol>
       <slot />
-      <h3 class="muted">{{ t('stage.words') }}</h3>
+      <h3 class="muted">{{ t('lab.words') }}</h3>
       <LabTerms :terms="TERMS" />
     </template>
   </aside>

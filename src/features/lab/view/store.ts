@@ -58,7 +58,7 @@ async function read(labId: string, shown: StageShown): Promise<void> {
   const last = (): number => shown.events.at(-1)?.seq ?? 0;
   // The window says by itself when its host is lost.
   const answer = await backend()
-    .call('stage.read', { labId, after: last() })
+    .call('lab.read', { labId, after: last() })
     .catch(() => undefined);
   if (answer === undefined) return;
   const fresh = answer?.events.filter(({ seq }) => seq > last()) ?? [];
@@ -160,12 +160,12 @@ function createStage(labId: string) {
     }
   }
   const run = (script: string): Promise<boolean> =>
-    attempt(backend().call('stage.run', { labId, script }, { signal: abort.signal }));
+    attempt(backend().call('lab.run', { labId, script }, { signal: abort.signal }));
   const manual = createManualActions(shown, run);
   async function reset(walkthrough: boolean): Promise<boolean> {
     await manual.idle();
     manual.recordRepair();
-    const ok = await attempt(backend().call('stage.reset', { labId, walkthrough }, { signal: abort.signal }));
+    const ok = await attempt(backend().call('lab.reset', { labId, walkthrough }, { signal: abort.signal }));
     Object.assign(shown, { sceneAfter: shown.events.at(-1)?.seq ?? 0, tried: null });
     return ok;
   }
@@ -179,10 +179,10 @@ function createStage(labId: string) {
     reset,
     cancel,
     read: () => read(labId, shown),
-    open: () => attempt(backend().call('stage.open', { labId })),
+    open: () => attempt(backend().call('lab.open', { labId })),
     close(): Promise<boolean> {
       cancel();
-      return attempt(backend().call('stage.close', { labId }));
+      return attempt(backend().call('lab.close', { labId }));
     },
     play: () => play(shown, run),
     openSaved: (file: File | null) =>

@@ -27,7 +27,7 @@ function cancel(): void {
 </script>
 
 <template>
-  <Button size="small" :title="t('lens.checkAllCost')" @click="running ? cancel() : check()">{{
-    t(running ? 'common.cancel' : 'lens.checkAll')
+  <Button size="small" :title="t('lenses.checkAllCost')" @click="running ? cancel() : check()">{{
+    t(running ? 'common.cancel' : 'lenses.checkAll')
   }}</Button>
 </template>

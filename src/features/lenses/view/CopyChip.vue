@@ -13,8 +13,8 @@ const { t } = useText();
     class="chip mono"
     :class="state"
     role="img"
-    :aria-label="`${name} ${t(`lens.copy.${state}`)}`"
-    :title="t(`lens.copy.${state}`)"
+    :aria-label="`${name} ${t(`lenses.copy.${state}`)}`"
+    :title="t(`lenses.copy.${state}`)"
     >{{ visible(name) }}</span
   >
 </template>

@@ -26,14 +26,14 @@ async function copy(command: string): Promise<void> {
     <p v-if="finding.confidence !== 'confirmed'" class="confidence">
       {{ t(`common.confidenceHint.${finding.confidence}`) }}
     </p>
-    <DetailPart v-if="finding.steps.length > 0" :title="t('lens.whatToDo')">
+    <DetailPart v-if="finding.steps.length > 0" :title="t('lenses.whatToDo')">
       <div v-for="({ text, command, destructive }, at) in finding.steps" :key="at" class="step words">
-        <p v-if="destructive" class="destructive">{{ t('lens.destructiveStep') }}</p>
+        <p v-if="destructive" class="destructive">{{ t('lenses.destructiveStep') }}</p>
         <p class="selectable">{{ worded(text) }}</p>
         <template v-if="command">
           <code class="mono selectable">{{ oneLine(command) }}</code>
           <button type="button" class="link" @click="copy(command)">
-            {{ t(copied === command ? 'common.copied' : 'lens.copyCommand') }}
+            {{ t(copied === command ? 'common.copied' : 'lenses.copyCommand') }}
           </button>
         </template>
       </div>

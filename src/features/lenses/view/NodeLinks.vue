@@ -20,12 +20,12 @@ const shown = (path: string): string => visible(withoutSecrets(decodedName(path)
 </script>
 
 <template>
-  <DetailPart v-if="session !== null && !connections.byId.get(connectionId)?.source" :title="t('lens.session')">
+  <DetailPart v-if="session !== null && !connections.byId.get(connectionId)?.source" :title="t('lenses.session')">
     <button type="button" class="link mono" @click="sessions.show(connectionId, session)">
       {{ formatId(session) }}
     </button>
   </DetailPart>
-  <DetailPart v-if="paths.length > 0" :title="count('lens.nodes', paths.length)">
+  <DetailPart v-if="paths.length > 0" :title="count('lenses.nodes', paths.length)">
     <button
       v-for="path in paths"
       :key="path"

@@ -38,14 +38,14 @@ watch(
 </script>
 
 <template>
-  <div v-if="meaning" class="meaning" :class="{ plain: inDialog }" role="note" :aria-label="t('lens.whatIsIt')">
+  <div v-if="meaning" class="meaning" :class="{ plain: inDialog }" role="note" :aria-label="t('lenses.whatIsIt')">
     <strong v-if="inDialog">{{ productName(meaning.product) }}</strong>
     <button v-else type="button" class="link" @click="lenses.show(connectionId, meaning.product)">
       {{ productName(meaning.product) }}
     </button>
     <div class="selectable">
       <p>
-        {{ worded(meaning.text) }} <template v-if="meaning.secret">{{ t('lens.secret') }}</template>
+        {{ worded(meaning.text) }} <template v-if="meaning.secret">{{ t('lenses.secret') }}</template>
       </p>
       <p v-if="meaning.fields.length > 0" class="fields mono">
         <span v-for="([name, value], at) in meaning.fields" :key="at"

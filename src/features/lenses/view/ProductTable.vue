@@ -31,7 +31,7 @@ const { number } = useFormat();
 
 const subset = ref<string>(ALL);
 const subsets = computed(() =>
-  [...table.subsets, { key: ALL, label: t('lens.all'), count: table.rows.length }].map(({ key, label, count }) => ({
+  [...table.subsets, { key: ALL, label: t('lenses.all'), count: table.rows.length }].map(({ key, label, count }) => ({
     value: key,
     label: `${worded(label)} ${number(count)}`,
   })),
@@ -110,7 +110,7 @@ const columns = computed<Column<LensRow>[]>(() => [
     : [
         {
           key: 'node',
-          label: t('lens.node'),
+          label: t('lenses.node'),
           width: used.value.length > 5 ? '16%' : '28%',
           numeric: true,
           spare: true,
@@ -130,7 +130,7 @@ const shortPath = (path: string): string =>
         {{ worded(table.title) }} <span class="numeric size">{{ number(found.length) }}</span>
       </h3>
       <span v-for="state in legend" :key="state" class="legend" aria-hidden="true"
-        ><CopyChip name="" :state="state" />{{ t(`lens.copy.${state}`) }}</span
+        ><CopyChip name="" :state="state" />{{ t(`lenses.copy.${state}`) }}</span
       >
       <Switch
         v-if="table.subsets.length > 0"

@@ -82,22 +82,22 @@ watch(
     :title="report ? worded(report.headline) : name"
     :waiting="!report && reading.running !== null"
     :failure="reading.failure"
-    :failed="t('lens.failed', { name })"
+    :failed="t('lenses.failed', { name })"
     :refresh="read"
     @keydown.esc="chosen = null"
   >
-    <template v-if="report" #tools><FilterField v-model="filter" :label="t('lens.filter')" /></template>
+    <template v-if="report" #tools><FilterField v-model="filter" :label="t('lenses.filter')" /></template>
     <template #about>
       <template v-if="report">
-        <span>{{ t('lens.place', { name: productName(report.product), path: place.root }) }}</span>
+        <span>{{ t('lenses.place', { name: productName(report.product), path: place.root }) }}</span>
         <span>{{ worded(report.product.brief) }}</span>
         <span>{{
           file || !isUp
-            ? t('lens.asOf', { time: dateTime(report.atMs) })
+            ? t('lenses.asOf', { time: dateTime(report.atMs) })
             : count('common.readWith', report.requests, { time: time(report.atMs) })
         }}</span>
       </template>
-      <span v-if="reading.running">{{ count('lens.reading', reading.requests) }}</span>
+      <span v-if="reading.running">{{ count('lenses.reading', reading.requests) }}</span>
       <span v-if="isUp">
         <button type="button" class="link" @click="reading.running ? reading.running.abort() : read()">
           {{ t(reading.running ? 'walk.stop' : 'common.readAgain') }}
@@ -110,19 +110,19 @@ watch(
       v-if="report === null"
       compact
       drawing="empty"
-      :title="t('lens.gone', { name, path: place.root })"
-      :text="t('lens.goneText')"
+      :title="t('lenses.gone', { name, path: place.root })"
+      :text="t('lenses.goneText')"
     >
       <Button size="small" @click="workbench.openView(connectionId, 'products')">{{ t('view.products.show') }}</Button>
     </EmptyState>
     <template v-if="report">
-      <ul :aria-label="t('lens.findings')">
+      <ul :aria-label="t('lenses.findings')">
         <FindingRow
           v-if="report.unread > 0"
           tone="risky"
-          :title="count('lens.partly', report.unread)"
-          :text="t(reading.all ? 'lens.beyond' : 'lens.partlyText')"
-          :repair="reading.all || reading.running ? undefined : t('lens.readAll')"
+          :title="count('lenses.partly', report.unread)"
+          :text="t(reading.all ? 'lenses.beyond' : 'lenses.partlyText')"
+          :repair="reading.all || reading.running ? undefined : t('lenses.readAll')"
           @repair="read(true)"
         />
         <FindingRow
@@ -132,7 +132,7 @@ watch(
           :confidence="confidence"
           :title="worded(title)"
           :text="worded(text)"
-          :repair="t(steps.length > 0 ? 'lens.whatToDo' : 'lens.showNodes')"
+          :repair="t(steps.length > 0 ? 'lenses.whatToDo' : 'lenses.showNodes')"
           @repair="chosen = code"
         />
       </ul>
@@ -146,7 +146,7 @@ watch(
               class="link"
               @click="open(path)"
             >
-              {{ t('lens.node') }}
+              {{ t('lenses.node') }}
             </button>
           </dd>
         </template>
@@ -174,7 +174,7 @@ watch(
           :paths="picked.row.path ? [picked.row.path] : []"
           :session="picked.row.session"
         />
-        <DetailPart v-if="picked.row.fields.length > 0" :title="t('lens.says')">
+        <DetailPart v-if="picked.row.fields.length > 0" :title="t('lenses.says')">
           <p v-for="([label, text], at) in picked.row.fields" :key="at" class="field mono selectable">
             <span>{{ worded(label) }}</span> {{ worded(text) }}
           </p>

@@ -29,17 +29,17 @@ const below = computed(() => readVisible(typed.value.trim()).replace(/(.)\/$/, '
 const problem = computed(() => problemOf(below.value) ?? undefined);
 
 const columns = computed<Column<Product>[]>(() => [
-  { key: 'name', label: t('lens.product'), width: 'minmax(0, 2fr)', text: productName },
+  { key: 'name', label: t('lenses.product'), width: 'minmax(0, 2fr)', text: productName },
   { key: 'root', label: t('common.path'), width: 'minmax(0, 3fr)', mono: true, text: ({ root }) => visible(root) },
   {
     key: 'seen',
-    label: t('lens.seen'),
+    label: t('lenses.seen'),
     width: 'minmax(0, 4fr)',
     text: (product) => describeStatus(connectionId, product).summary,
   },
   {
     key: 'verdict',
-    label: t('lens.findings'),
+    label: t('lenses.findings'),
     width: 'minmax(190px, 3fr)',
     text: (product) => describeStatus(connectionId, product).verdict,
   },
@@ -51,7 +51,7 @@ onMounted(() => void lenses.find(connectionId));
 <template>
   <ViewPage
     :label="t('view.products.name')"
-    :title="found.search ? count('lens.recognised', found.products.length) : t('view.products.name')"
+    :title="found.search ? count('lenses.recognised', found.products.length) : t('view.products.name')"
     :waiting="!found.search && found.busy"
     :failure="found.failure"
     :failed="t('overview.livesFailed')"
@@ -60,7 +60,7 @@ onMounted(() => void lenses.find(connectionId));
     <template #tools><CheckAll :connection-id="connectionId" /></template>
     <template #about>
       <span v-if="found.search">{{
-        count(found.search.below === null ? 'lens.lookedUsual' : 'lens.lookedBelow', found.search.requests, {
+        count(found.search.below === null ? 'lenses.lookedUsual' : 'lenses.lookedBelow', found.search.requests, {
           path: found.search.below ?? '',
         })
       }}</span>
@@ -80,26 +80,26 @@ onMounted(() => void lenses.find(connectionId));
       @update:selected="$event && lenses.show(connectionId, placeOf($event))"
     />
     <ul v-if="found.search?.more">
-      <FindingRow tone="note" :title="t('lens.notEverywhere')" :text="t('lens.notEverywhereText')" />
+      <FindingRow tone="note" :title="t('lenses.notEverywhere')" :text="t('lenses.notEverywhereText')" />
     </ul>
 
-    <h3 class="part-title">{{ t('lens.missing') }}</h3>
-    <p>{{ t('lens.missingText') }}</p>
+    <h3 class="part-title">{{ t('lenses.missing') }}</h3>
+    <p>{{ t('lenses.missingText') }}</p>
     <form @submit.prevent="problem || lenses.find(connectionId, below)">
-      <TextField v-model="typed" mono hide-label :label="t('lens.below')" :problem="problem" />
-      <Button type="submit" :busy="found.busy" :disabled="problem !== undefined">{{ t('lens.search') }}</Button>
+      <TextField v-model="typed" mono hide-label :label="t('lenses.below')" :problem="problem" />
+      <Button type="submit" :busy="found.busy" :disabled="problem !== undefined">{{ t('lenses.search') }}</Button>
     </form>
 
     <template v-if="own">
-      <h3 class="part-title">{{ t('lens.own') }}</h3>
-      <p class="selectable">{{ t('lens.ownText', { path: own.folder }) }}</p>
-      <p v-if="own.names.length > 0">{{ t('lens.loaded', { names: own.names.join(t('health.list')) }) }}</p>
+      <h3 class="part-title">{{ t('lenses.own') }}</h3>
+      <p class="selectable">{{ t('lenses.ownText', { path: own.folder }) }}</p>
+      <p v-if="own.names.length > 0">{{ t('lenses.loaded', { names: own.names.join(t('health.list')) }) }}</p>
       <ul>
         <FindingRow
           v-for="each in own.problems"
           :key="each.file"
           tone="wrong"
-          :title="t('lens.notLoaded', { path: each.file })"
+          :title="t('lenses.notLoaded', { path: each.file })"
           :text="worded(each.problem)"
         />
       </ul>

@@ -14,7 +14,7 @@ export const worded = (phrase: Phrase): string =>
 
 /** `Kafka`, or `Looks like Kafka`. */
 export const productName = ({ name, certain }: Product): string =>
-  certain ? harmless(name) : t('lens.looksLike', { name });
+  certain ? harmless(name) : t('lenses.looksLike', { name });
 
 /** A cell as plain text. */
 export function cellText(cell: Cell | undefined, { kind }: LensColumn): string {

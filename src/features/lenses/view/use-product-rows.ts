@@ -58,7 +58,7 @@ export function useProductRows(connection: () => ConnectionState): ComputedRef<P
     });
     const figure = products.length - SHOWN_MAX;
     return figure > 0
-      ? [...rows, { tab: 'products', name: t('lens.more'), note: number(figure), figure, troubled: false }]
+      ? [...rows, { tab: 'products', name: t('lenses.more'), note: number(figure), figure, troubled: false }]
       : rows;
   });
 }

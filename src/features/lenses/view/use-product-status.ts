@@ -31,20 +31,20 @@ export function useProductStatus(): (connectionId: string, product: Product) => 
     const isLive = connections.byId.get(connectionId)?.source === undefined;
     const isOld = (atMs: number): boolean => isLive && app.nowMs - atMs > STALE_MS;
     const addTime = (text: string, atMs: number): string =>
-      isLive ? t('lens.dated', { text, time: shortTime(atMs, app.nowMs) }) : text;
+      isLive ? t('lenses.dated', { text, time: shortTime(atMs, app.nowMs) }) : text;
 
     const brief = worded(product.brief);
     const seenAtMs = lenses.seenAtMs(product);
     const summary = brief !== '' && isOld(seenAtMs) ? addTime(brief, seenAtMs) : brief;
     const { report } = lenses.readingOf(connectionId, product);
-    if (report == null) return { verdict: t('lens.unchecked'), summary, problems: 0, isStale: false };
+    if (report == null) return { verdict: t('lenses.unchecked'), summary, problems: 0, isStale: false };
 
     const problems = report.findings.filter(({ tone }) => tone !== 'note').length;
     const isStale = isOld(report.atMs);
-    const result = problems > 0 ? count('lens.troubles', problems) : t(report.whole ? 'lens.fine' : 'lens.inPart');
+    const result = problems > 0 ? count('lenses.troubles', problems) : t(report.whole ? 'lenses.fine' : 'lenses.inPart');
     const verdict =
       isStale && problems === 0
-        ? t('lens.uncheckedSince', { time: shortTime(report.atMs, app.nowMs) })
+        ? t('lenses.uncheckedSince', { time: shortTime(report.atMs, app.nowMs) })
         : addTime(result, report.atMs);
     return { verdict, summary, problems, isStale };
   };

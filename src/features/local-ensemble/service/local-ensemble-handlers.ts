@@ -1,10 +1,10 @@
-/** The handlers of `lab.*`. */
+/** The handlers of `localEnsemble.*`. */
 
 import type { CommandName } from '../../../app/contract/contract.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
 import type { LocalEnsembles, ServerAction } from './local-ensembles.ts';
 
-type LabCommand = Extract<CommandName, `${'lab' | 'stage'}.${string}`>;
+type LabCommand = Extract<CommandName, `${'localEnsemble' | 'lab'}.${string}`>;
 type ServerRef = { readonly labId: string; readonly serverId: number };
 
 /** They answer with the state afterwards. */
@@ -15,25 +15,25 @@ export function localEnsembleHandlers(lab: LocalEnsembles): HandlersOf<LabComman
       lab.serverDo(action, labId, serverId);
   return {
     ...lab.stageHandlers,
-    'lab.list': () => lab.list(),
-    'lab.create': (options) => lab.create(options),
-    'lab.findApache': ({ zookeeper }) => lab.findApache(zookeeper),
-    'lab.setStays': ({ labId, stays }) => lab.setStays(labId, stays),
-    'lab.setEngine': ({ labId, engine, zookeeper }) => lab.setEngine(labId, engine, zookeeper),
-    'lab.start': ({ labId }) => lab.start(labId),
-    'lab.stop': ({ labId }) => lab.stop(labId),
-    'lab.startServer': server('startServer'),
-    'lab.stopServer': server('stopServer'),
-    'lab.killServer': server('killServer'),
-    'lab.restartServer': server('restartServer'),
-    'lab.pauseServer': server('pauseServer'),
-    'lab.resumeServer': server('resumeServer'),
-    'lab.files': ({ labId, serverId }) => lab.files(labId, serverId),
-    'lab.remove': async ({ labId, typedName }) => {
+    'localEnsemble.list': () => lab.list(),
+    'localEnsemble.create': (options) => lab.create(options),
+    'localEnsemble.findApache': ({ zookeeper }) => lab.findApache(zookeeper),
+    'localEnsemble.setStays': ({ labId, stays }) => lab.setStays(labId, stays),
+    'localEnsemble.setEngine': ({ labId, engine, zookeeper }) => lab.setEngine(labId, engine, zookeeper),
+    'localEnsemble.start': ({ labId }) => lab.start(labId),
+    'localEnsemble.stop': ({ labId }) => lab.stop(labId),
+    'localEnsemble.startServer': server('startServer'),
+    'localEnsemble.stopServer': server('stopServer'),
+    'localEnsemble.killServer': server('killServer'),
+    'localEnsemble.restartServer': server('restartServer'),
+    'localEnsemble.pauseServer': server('pauseServer'),
+    'localEnsemble.resumeServer': server('resumeServer'),
+    'localEnsemble.files': ({ labId, serverId }) => lab.files(labId, serverId),
+    'localEnsemble.remove': async ({ labId, typedName }) => {
       await lab.remove(labId, typedName);
       return null;
     },
-    'lab.watch': ({ on }, { caller }) => {
+    'localEnsemble.watch': ({ on }, { caller }) => {
       lab.watch(on, caller);
       return null;
     },

@@ -209,7 +209,7 @@ class Labs implements LocalEnsembles {
     await this.#document.update(({ servers }) => ({ servers: servers.filter((each) => each.labId !== labId) }));
     this.#held.delete(labId);
     this.#known.delete(held);
-    tell('lab.removed', { labId });
+    tell('localEnsemble.removed', { labId });
     await profiles.remove(profileId);
   }
 
@@ -291,7 +291,7 @@ class Labs implements LocalEnsembles {
   }
 
   #changed(held: Held, moved: boolean): void {
-    this.#parts.tell('lab.changed', this.#shown(held));
+    this.#parts.tell('localEnsemble.changed', this.#shown(held));
     if (!moved) return;
     if (!held.run.isActive) void held.clients.stop();
     this.#poll.moved();

@@ -43,8 +43,8 @@ async function save(): Promise<void> {
   <Dialog
     v-model:open="open"
     :width="520"
-    :title="t('lab.engineTitle', { name: lab.name })"
-    :description="t('lab.engineText')"
+    :title="t('localEnsemble.engineTitle', { name: lab.name })"
+    :description="t('localEnsemble.engineText')"
   >
     <form id="lab-engine" @submit.prevent="save">
       <EnginePicker v-model:engine="engine" v-model:folder="folder" :disabled="busy" @ready="ready = $event" />
@@ -53,7 +53,7 @@ async function save(): Promise<void> {
     <template #footer>
       <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button variant="primary" type="submit" form="lab-engine" :busy="busy" :disabled="!ready">{{
-        t('lab.engineSave')
+        t('localEnsemble.engineSave')
       }}</Button>
     </template>
   </Dialog>

@@ -39,16 +39,16 @@ const parts = computed(() => {
       id: 'zookeeper',
       there: zookeeper !== null,
       title:
-        zookeeper === null ? t('lab.noZooKeeper') : t('lab.foundZooKeeper', { version: version(zookeeper.version) }),
+        zookeeper === null ? t('localEnsemble.noZooKeeper') : t('localEnsemble.foundZooKeeper', { version: version(zookeeper.version) }),
       places: zookeeper === null ? zookeeperLooked : [zookeeper.folder],
-      help: zookeeper === null ? t('lab.noZooKeeperHelp') : '',
+      help: zookeeper === null ? t('localEnsemble.noZooKeeperHelp') : '',
     },
     {
       id: 'java',
       there: java !== null,
-      title: java === null ? t('lab.noJava') : t('lab.foundJava', { version: version(java.version) }),
+      title: java === null ? t('localEnsemble.noJava') : t('localEnsemble.foundJava', { version: version(java.version) }),
       places: java === null ? javaLooked : [java.file],
-      help: java === null ? t('lab.noJavaHelp') : '',
+      help: java === null ? t('localEnsemble.noJavaHelp') : '',
     },
   ];
 });
@@ -87,27 +87,27 @@ async function look(where: string, mine: number): Promise<void> {
   <div class="engine">
     <Choices
       v-model="engine"
-      :label="t('lab.engine')"
+      :label="t('localEnsemble.engine')"
       :disabled="disabled"
       :options="[
-        { value: 'embedded', label: t('lab.engines.embedded') },
-        { value: 'apache', label: t('lab.engines.apache') },
+        { value: 'embedded', label: t('localEnsemble.engines.embedded') },
+        { value: 'apache', label: t('localEnsemble.engines.apache') },
       ]"
-      :hint="engine === 'embedded' ? t('lab.embeddedHint') : undefined"
+      :hint="engine === 'embedded' ? t('localEnsemble.embeddedHint') : undefined"
     />
     <template v-if="engine === 'apache'">
       <LocalPathField
         v-model="folder"
         kind="folder"
-        :label="t('lab.folder')"
-        :placeholder="t('lab.folderPlaceholder')"
-        :hint="t('lab.folderHint')"
+        :label="t('localEnsemble.folder')"
+        :placeholder="t('localEnsemble.folderPlaceholder')"
+        :hint="t('localEnsemble.folderHint')"
         :disabled="disabled"
       />
       <ErrorNote v-if="failure" compact :failure="failure" />
       <ul v-else class="parts" role="status" :class="{ looking }">
         <li v-if="parts.length === 0" class="part">
-          <Spinner :size="12" /><span class="title">{{ t('lab.looking') }}</span>
+          <Spinner :size="12" /><span class="title">{{ t('localEnsemble.looking') }}</span>
         </li>
         <li v-for="part in parts" :key="part.id" class="part">
           <CircleCheck v-if="part.there" class="there" :size="14" aria-hidden="true" />

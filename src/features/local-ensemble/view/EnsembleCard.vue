@@ -41,22 +41,22 @@ const missing = computed(() => lab.servers.some(({ state }) => state !== 'runnin
 const ensemble = computed(() => (lab.servers.length > 1 && lab.phase === null ? ensembles.ofLab(lab) : null));
 /** A lost majority is said in the line below. */
 const state = computed(() => (ensemble.value !== null && lab.state === 'noQuorum' ? 'running' : lab.state));
-const what = computed(() => (lab.phase === null ? t(`lab.state.${state.value}`) : t(`lab.phase.${lab.phase}`)));
+const what = computed(() => (lab.phase === null ? t(`localEnsemble.state.${state.value}`) : t(`localEnsemble.phase.${lab.phase}`)));
 const menu = computed<MenuItem[]>(() => {
   const { connectString, dataDir } = lab;
   return [
-    { id: 'open', label: t('lab.open'), icon: FolderOpen, disabled: starting.value, run: () => emit('open') },
+    { id: 'open', label: t('localEnsemble.open'), icon: FolderOpen, disabled: starting.value, run: () => emit('open') },
     { kind: 'separator', id: 's1' },
     {
       id: 'start',
-      label: runs.value ? t('lab.startAll') : t('lab.start'),
+      label: runs.value ? t('localEnsemble.startAll') : t('localEnsemble.start'),
       icon: Play,
       disabled: starting.value || !missing.value,
       run: () => emit('start'),
     },
     {
       id: 'stop',
-      label: t('lab.stop'),
+      label: t('localEnsemble.stop'),
       icon: Square,
       disabled: !runs.value || cancellable.value,
       run: () => emit('stop'),
@@ -67,7 +67,7 @@ const menu = computed<MenuItem[]>(() => {
       : [
           {
             id: 'stays',
-            label: t('lab.staysAction'),
+            label: t('localEnsemble.staysAction'),
             checked: lab.stays,
             icon: Pin,
             run: () => emit('stays', !lab.stays),
@@ -75,7 +75,7 @@ const menu = computed<MenuItem[]>(() => {
         ]),
     {
       id: 'engine',
-      label: t('lab.engineAction'),
+      label: t('localEnsemble.engineAction'),
       icon: Cog,
       disabled: runs.value || starting.value,
       run: () => emit('engine'),
@@ -83,16 +83,16 @@ const menu = computed<MenuItem[]>(() => {
     { kind: 'separator', id: 's4' },
     {
       id: 'copy',
-      label: t('lab.copyConnectString'),
+      label: t('localEnsemble.copyConnectString'),
       icon: Link2,
       disabled: connectString === null,
       run: () => emit('copy', connectString ?? ''),
     },
-    { id: 'directory', label: t('lab.copyDirectory'), icon: FolderSearch, run: () => emit('copy', dataDir) },
+    { id: 'directory', label: t('localEnsemble.copyDirectory'), icon: FolderSearch, run: () => emit('copy', dataDir) },
     { kind: 'separator', id: 's3' },
     {
       id: 'remove',
-      label: t('lab.delete'),
+      label: t('localEnsemble.delete'),
       icon: Trash2,
       danger: true,
       disabled: starting.value,
@@ -115,25 +115,25 @@ const menu = computed<MenuItem[]>(() => {
         v-if="!starting && !runs"
         size="small"
         :icon="Play"
-        :aria-label="t('lab.startOne', { name: lab.name })"
+        :aria-label="t('localEnsemble.startOne', { name: lab.name })"
         @click="emit('start')"
-        >{{ t('lab.start') }}</Button
+        >{{ t('localEnsemble.start') }}</Button
       >
       <IconButton
         v-if="cancellable"
         size="small"
         :icon="X"
-        :label="t('lab.cancelStart', { name: lab.name })"
+        :label="t('localEnsemble.cancelStart', { name: lab.name })"
         @click="emit('cancel')"
       />
       <Menu :items="menu" align="end">
-        <IconButton size="small" :icon="Ellipsis" :label="t('lab.actionsOf', { name: lab.name })" />
+        <IconButton size="small" :icon="Ellipsis" :label="t('localEnsemble.actionsOf', { name: lab.name })" />
       </Menu>
     </div>
     <p class="how">
-      <span>{{ t(`lab.engines.${lab.engine}`) }}</span><span aria-hidden="true">·</span>
+      <span>{{ t(`localEnsemble.engines.${lab.engine}`) }}</span><span aria-hidden="true">·</span>
       <span :class="{ stays: lab.stays }"
-        ><Pin v-if="lab.stays" :size="11" aria-hidden="true" />{{ t(lab.stays ? 'lab.stays' : 'lab.ends') }}</span
+        ><Pin v-if="lab.stays" :size="11" aria-hidden="true" />{{ t(lab.stays ? 'localEnsemble.stays' : 'localEnsemble.ends') }}</span
       >
     </p>
     <HealthLine v-if="ensemble" class="ensemble" :view="ensemble" />

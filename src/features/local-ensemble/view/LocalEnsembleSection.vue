@@ -48,7 +48,7 @@ async function attempt(doing: string, work: () => Promise<unknown>): Promise<voi
 
 /** Why it failed is said in the list. */
 async function start({ labId }: Lab): Promise<void> {
-  await attempt(t('lab.startFailed'), () =>
+  await attempt(t('localEnsemble.startFailed'), () =>
     store.run(labId).catch((thrown: unknown) => {
       if (!isSaidInList(thrown)) throw thrown;
     }),
@@ -58,7 +58,7 @@ async function start({ labId }: Lab): Promise<void> {
 async function stop(): Promise<void> {
   const lab = stopping.value;
   stopping.value = null;
-  if (lab !== null) await attempt(t('lab.stopFailed'), () => store.stop(lab.labId));
+  if (lab !== null) await attempt(t('localEnsemble.stopFailed'), () => store.stop(lab.labId));
 }
 
 /** What goes wrong before anything is made is said where it was asked for; later, in the list. */
@@ -70,7 +70,7 @@ async function create(options: LabOptions): Promise<void> {
     await workbench.openProfile(profileId);
   } catch (thrown) {
     if (asking.value !== null) refused.value = failureOf(thrown);
-    else toasts.fail(t('lab.createFailed'), thrown);
+    else toasts.fail(t('localEnsemble.createFailed'), thrown);
   }
 }
 
@@ -92,33 +92,33 @@ onBeforeUnmount(store.leave);
 </script>
 
 <template>
-  <section :aria-label="t('lab.title')">
-    <h2>{{ t('lab.title') }}</h2>
+  <section :aria-label="t('localEnsemble.title')">
+    <h2>{{ t('localEnsemble.title') }}</h2>
     <div v-if="store.labs.length === 0" class="buttons">
       <Button
         :icon="Waypoints"
         :busy="store.creating !== null && store.creating.servers > 1"
         :disabled="store.creating !== null"
-        :title="t('lab.startEnsembleText')"
+        :title="t('localEnsemble.startEnsembleText')"
         @click="emit('create', 3)"
       >
-        {{ t('lab.startEnsemble') }}
+        {{ t('localEnsemble.startEnsemble') }}
       </Button>
       <Button
         :icon="Play"
         :busy="store.creating?.servers === 1"
         :disabled="store.creating !== null"
-        :title="t('lab.startServerText')"
+        :title="t('localEnsemble.startServerText')"
         @click="emit('create', 1)"
       >
-        {{ t('lab.startServer') }}
+        {{ t('localEnsemble.startServer') }}
       </Button>
       <Button
         variant="ghost"
         :icon="SlidersHorizontal"
         :disabled="store.creating !== null"
         @click="ask(DEFAULT_OPTIONS.servers)"
-        >{{ t('lab.withOptions') }}</Button
+        >{{ t('localEnsemble.withOptions') }}</Button
       >
     </div>
     <ul v-if="store.labs.length > 0 || making">
@@ -126,21 +126,21 @@ onBeforeUnmount(store.leave);
         v-for="lab in store.labs"
         :key="lab.labId"
         :lab="lab"
-        @open="attempt(t('lab.openFailed'), () => workbench.openProfile(lab.profileId))"
+        @open="attempt(t('localEnsemble.openFailed'), () => workbench.openProfile(lab.profileId))"
         @start="start(lab)"
         @stop="stopping = lab"
-        @cancel="attempt(t('lab.stopFailed'), () => store.stop(lab.labId))"
+        @cancel="attempt(t('localEnsemble.stopFailed'), () => store.stop(lab.labId))"
         @remove="removing = lab"
         @engine="switching = lab"
-        @stays="(stays) => attempt(t('lab.staysFailed'), () => store.setStays(lab.labId, stays))"
+        @stays="(stays) => attempt(t('localEnsemble.staysFailed'), () => store.setStays(lab.labId, stays))"
         @copy="copy"
       />
       <li v-if="making" class="making" role="status">
         <Spinner :size="10" />
-        <span>{{ t('lab.making') }}</span>
+        <span>{{ t('localEnsemble.making') }}</span>
       </li>
     </ul>
-    <p v-else class="note">{{ t('lab.empty') }}</p>
+    <p v-else class="note">{{ t('localEnsemble.empty') }}</p>
     <!-- Where there is one, it is started at its own button: another one is made on purpose. -->
     <Button
       v-if="store.labs.length > 0"
@@ -149,14 +149,14 @@ onBeforeUnmount(store.leave);
       :icon="Plus"
       :disabled="store.creating !== null"
       @click="ask(DEFAULT_OPTIONS.servers)"
-      >{{ t('lab.another') }}</Button
+      >{{ t('localEnsemble.another') }}</Button
     >
-    <p class="note aside">{{ t('lab.stopWithApp') }}</p>
+    <p class="note aside">{{ t('localEnsemble.stopWithApp') }}</p>
     <ConfirmDialog
       :open="stopping !== null"
-      :title="t('lab.stopTitle', { name: stopping?.name ?? '' })"
-      :text="t('lab.stopText')"
-      :confirm="t('lab.stopConfirm')"
+      :title="t('localEnsemble.stopTitle', { name: stopping?.name ?? '' })"
+      :text="t('localEnsemble.stopText')"
+      :confirm="t('localEnsemble.stopConfirm')"
       @update:open="stopping = null"
       @confirm="stop"
     />

@@ -17,15 +17,15 @@ const menuOf = useServerMenu(true);
 const menu = computed(() => menuOf(lab, server));
 /** Its role; without one, why it has none. */
 const what = computed(() => {
-  if (server.state !== 'running') return t(`lab.serverState.${server.state}`);
+  if (server.state !== 'running') return t(`localEnsemble.serverState.${server.state}`);
   return server.role === null
-    ? t(lab.servers.length === 1 ? 'lab.notServing' : 'lab.electing')
+    ? t(lab.servers.length === 1 ? 'localEnsemble.notServing' : 'localEnsemble.electing')
     : t(`panels.clusterPanel.roles.${server.role}`);
 });
 const about = computed(() =>
   server.zxid === null || server.pid === null
     ? undefined
-    : t('lab.zxidTitle', { zxid: formatId(server.zxid), pid: server.pid }),
+    : t('localEnsemble.zxidTitle', { zxid: formatId(server.zxid), pid: server.pid }),
 );
 </script>
 
@@ -37,7 +37,7 @@ const about = computed(() =>
         :class="[server.state, { leaderless: server.state === 'running' && server.role === null }]"
         aria-hidden="true"
       />
-      <span class="id">{{ t('lab.server', { id: server.id }) }}</span>
+      <span class="id">{{ t('localEnsemble.server', { id: server.id }) }}</span>
       <span class="what" :class="{ leads: server.role === 'leader' }">
         <Crown v-if="server.role === 'leader'" class="crown" :size="12" aria-hidden="true" /><span
           class="truncate"
@@ -53,7 +53,7 @@ const about = computed(() =>
         <IconButton
           size="small"
           :icon="Ellipsis"
-          :label="t('lab.actionsOfServer', { id: server.id, name: lab.name })"
+          :label="t('localEnsemble.actionsOfServer', { id: server.id, name: lab.name })"
         />
       </Menu>
     </div>

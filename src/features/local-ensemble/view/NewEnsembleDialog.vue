@@ -48,12 +48,12 @@ const portProblem = computed(() => {
   if (port.value.trim() === '') return undefined;
   const last = (firstPort.value ?? 0) + count.value - 1;
   return firstPort.value === null || firstPort.value < 1 || last > 65_535
-    ? t('lab.badPort', { last: 65_536 - count.value })
+    ? t('localEnsemble.badPort', { last: 65_536 - count.value })
     : undefined;
 });
 const portHint = computed(() => {
-  if (firstPort.value === null) return t('lab.portHintAny');
-  return count.value === 1 ? t('lab.portHintOne') : t('lab.portHintLast', { last: firstPort.value + count.value - 1 });
+  if (firstPort.value === null) return t('localEnsemble.portHintAny');
+  return count.value === 1 ? t('localEnsemble.portHintOne') : t('localEnsemble.portHintLast', { last: firstPort.value + count.value - 1 });
 });
 const note = useTemplateRef<HTMLElement>('note');
 // On a low screen it would be below what is seen.
@@ -80,22 +80,22 @@ function create(): void {
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :width="520" :title="t('lab.newTitle')">
+  <Dialog v-model:open="open" persistent :width="520" :title="t('localEnsemble.newTitle')">
     <form id="new-lab" class="form" @submit.prevent="create">
-      <TextField v-model="name" :label="t('lab.name')" :placeholder="t('lab.namePlaceholder')" :disabled="busy" />
+      <TextField v-model="name" :label="t('localEnsemble.name')" :placeholder="t('localEnsemble.namePlaceholder')" :disabled="busy" />
       <div class="pair">
         <Choices
           v-model="servers"
-          :label="t('lab.servers')"
+          :label="t('localEnsemble.servers')"
           :options="counts(1, 3, 5)"
-          :hint="t(servers === 1 ? 'lab.oneHint' : servers === 3 ? 'lab.threeHint' : 'lab.fiveHint')"
+          :hint="t(servers === 1 ? 'localEnsemble.oneHint' : servers === 3 ? 'localEnsemble.threeHint' : 'localEnsemble.fiveHint')"
           :disabled="busy"
         />
         <Choices
           v-model="observers"
-          :label="t('lab.observers')"
+          :label="t('localEnsemble.observers')"
           :options="counts(0, 1, 2, 3)"
-          :hint="t(servers === 1 ? 'lab.observersNone' : 'lab.observersHint')"
+          :hint="t(servers === 1 ? 'localEnsemble.observersNone' : 'localEnsemble.observersHint')"
           :disabled="busy || servers === 1"
         />
       </div>
@@ -103,21 +103,21 @@ function create(): void {
         v-model="port"
         class="port"
         mono
-        :label="t('lab.clientPort')"
-        :placeholder="t('lab.anyPort')"
+        :label="t('localEnsemble.clientPort')"
+        :placeholder="t('localEnsemble.anyPort')"
         :hint="portHint"
         :problem="portProblem"
         :disabled="busy"
       />
       <EnginePicker v-model:engine="engine" v-model:folder="folder" :disabled="busy" @ready="engineReady = $event" />
       <StaysChoice v-if="app.info?.serversMayStay !== false" v-model="stays" :disabled="busy" />
-      <Checkbox v-model="sampleTree" :label="t('lab.sampleTree')" :hint="t('lab.sampleTreeHint')" :disabled="busy" />
+      <Checkbox v-model="sampleTree" :label="t('localEnsemble.sampleTree')" :hint="t('localEnsemble.sampleTreeHint')" :disabled="busy" />
     </form>
-    <div v-if="failure" ref="note" class="failure"><ErrorNote :failure="failure" :title="t('lab.createFailed')" /></div>
+    <div v-if="failure" ref="note" class="failure"><ErrorNote :failure="failure" :title="t('localEnsemble.createFailed')" /></div>
     <template #footer>
       <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button variant="primary" type="submit" form="new-lab" :busy="busy" :disabled="!ready">{{
-        t('lab.create')
+        t('localEnsemble.create')
       }}</Button>
     </template>
   </Dialog>

@@ -31,7 +31,7 @@ async function remove(): Promise<void> {
   failure.value = null;
   try {
     await store.remove(labId, typed.value);
-    toasts.say(t('lab.deleted', { name }), 'success');
+    toasts.say(t('localEnsemble.deleted', { name }), 'success');
     emit('close');
   } catch (thrown) {
     failure.value = failureOf(thrown);
@@ -46,17 +46,17 @@ watch(nameField, (field) => field?.focus());
 <template>
   <Dialog
     v-model:open="open"
-    :title="t('lab.deleteTitle', { name: lab.name })"
-    :description="t('lab.deleteText', { dir: lab.dataDir })"
+    :title="t('localEnsemble.deleteTitle', { name: lab.name })"
+    :description="t('localEnsemble.deleteText', { dir: lab.dataDir })"
   >
     <form id="remove-lab" @submit.prevent="remove">
-      <TextField ref="nameField" v-model="typed" :label="t('lab.deleteType', { name: lab.name })" :disabled="busy" />
+      <TextField ref="nameField" v-model="typed" :label="t('localEnsemble.deleteType', { name: lab.name })" :disabled="busy" />
     </form>
-    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('lab.deleteFailed')" />
+    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('localEnsemble.deleteFailed')" />
     <template #footer>
       <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button variant="danger" type="submit" form="remove-lab" :busy="busy" :disabled="typed !== lab.name">{{
-        t('lab.deleteConfirm')
+        t('localEnsemble.deleteConfirm')
       }}</Button>
     </template>
   </Dialog>

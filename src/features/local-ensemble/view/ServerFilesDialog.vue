@@ -73,34 +73,34 @@ void read();
 </script>
 
 <template>
-  <Dialog v-model:open="open" :width="860" :title="t('lab.filesTitle', { id: serverId, name })">
+  <Dialog v-model:open="open" :width="860" :title="t('localEnsemble.filesTitle', { id: serverId, name })">
     <div class="files">
-      <ErrorNote v-if="failure" compact :failure="failure" :title="t('lab.filesFailed')" />
+      <ErrorNote v-if="failure" compact :failure="failure" :title="t('localEnsemble.filesFailed')" />
       <Tabs
         v-model="tab"
-        :label="t('lab.filesTitle', { id: serverId, name })"
+        :label="t('localEnsemble.filesTitle', { id: serverId, name })"
         :tabs="[
-          { value: 'log', label: t('lab.log') },
-          { value: 'config', label: t('lab.configuration') },
+          { value: 'log', label: t('localEnsemble.log') },
+          { value: 'config', label: t('localEnsemble.configuration') },
         ]"
       >
         <template #end
           ><IconButton size="small" :icon="Copy" :label="t('common.copy')" :disabled="shown.text === ''" @click="copy"
         /></template>
         <template #log>
-          <p v-if="files?.cut" class="cut">{{ t('lab.logCut') }}</p>
+          <p v-if="files?.cut" class="cut">{{ t('localEnsemble.logCut') }}</p>
           <pre
             v-if="files && files.log"
             ref="logArea"
             class="text mono selectable"
             tabindex="0"
-            :aria-label="t('lab.log')"
+            :aria-label="t('localEnsemble.log')"
             >{{ files.log }}</pre>
-          <p v-else-if="files" class="text none">{{ t('lab.logEmpty') }}</p>
+          <p v-else-if="files" class="text none">{{ t('localEnsemble.logEmpty') }}</p>
           <div v-else class="text none"><Spinner :label="t('common.loading')" /></div>
         </template>
         <template #config>
-          <pre class="text mono selectable" tabindex="0" :aria-label="t('lab.configuration')">{{ files?.config }}</pre>
+          <pre class="text mono selectable" tabindex="0" :aria-label="t('localEnsemble.configuration')">{{ files?.config }}</pre>
         </template>
       </Tabs>
       <p class="file mono selectable">{{ visible(shown.file) }}</p>

@@ -32,7 +32,7 @@ function openLog(): void {
 
 <template>
   <ErrorNote class="lab-failure" :failure="shown">
-    <Button v-if="typeof whose === 'number'" size="small" @click="openLog">{{ t('lab.filesAction') }}</Button>
+    <Button v-if="typeof whose === 'number'" size="small" @click="openLog">{{ t('localEnsemble.filesAction') }}</Button>
   </ErrorNote>
 </template>
 

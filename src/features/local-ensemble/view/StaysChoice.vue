@@ -13,12 +13,12 @@ const choice = computed({ get: () => (model.value ? 'stay' : 'stop'), set: (next
 <template>
   <Choices
     v-model="choice"
-    :label="t('lab.whenAppEnds')"
+    :label="t('localEnsemble.whenAppEnds')"
     :options="[
-      { value: 'stop', label: t('lab.endsWithApp') },
-      { value: 'stay', label: t('lab.staysOn') },
+      { value: 'stop', label: t('localEnsemble.endsWithApp') },
+      { value: 'stay', label: t('localEnsemble.staysOn') },
     ]"
-    :hint="t(model ? 'lab.staysHint' : 'lab.endsHint')"
+    :hint="t(model ? 'localEnsemble.staysHint' : 'localEnsemble.endsHint')"
     :disabled="disabled"
   />
 </template>

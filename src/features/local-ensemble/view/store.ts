@@ -35,25 +35,25 @@ export type ServerAction =
 function labCalls(take: (lab: Lab) => Lab, drop: (labId: string) => void) {
   return {
     /** @throws ApiError */
-    run: async (labId: string): Promise<Lab> => take(await backend().call('lab.start', { labId })),
+    run: async (labId: string): Promise<Lab> => take(await backend().call('localEnsemble.start', { labId })),
     /** @throws ApiError */
-    stop: async (labId: string): Promise<Lab> => take(await backend().call('lab.stop', { labId })),
+    stop: async (labId: string): Promise<Lab> => take(await backend().call('localEnsemble.stop', { labId })),
     /** Does one thing to one server. @throws ApiError */
     serverDo: async (action: ServerAction, labId: string, serverId: number): Promise<Lab> =>
-      take(await backend().call(`lab.${action}`, { labId, serverId })),
+      take(await backend().call(`localEnsemble.${action}`, { labId, serverId })),
     /** @throws ApiError */
     setStays: async (labId: string, stays: boolean): Promise<Lab> =>
-      take(await backend().call('lab.setStays', { labId, stays })),
+      take(await backend().call('localEnsemble.setStays', { labId, stays })),
     /** @param zookeeper a folder of a person's choice @throws ApiError */
     setEngine: async (labId: string, engine: EngineName, zookeeper: string | null): Promise<Lab> =>
-      take(await backend().call('lab.setEngine', { labId, engine, zookeeper })),
+      take(await backend().call('localEnsemble.setEngine', { labId, engine, zookeeper })),
     /** @param zookeeper a folder of a person's choice @throws ApiError */
-    findApache: (zookeeper: string | null): Promise<ApacheFound> => backend().call('lab.findApache', { zookeeper }),
+    findApache: (zookeeper: string | null): Promise<ApacheFound> => backend().call('localEnsemble.findApache', { zookeeper }),
     /** @throws ApiError */
-    files: (labId: string, serverId: number): Promise<LabFiles> => backend().call('lab.files', { labId, serverId }),
+    files: (labId: string, serverId: number): Promise<LabFiles> => backend().call('localEnsemble.files', { labId, serverId }),
     /** @param typedName what was typed to confirm it @throws ApiError */
     async remove(labId: string, typedName: string): Promise<void> {
-      await backend().call('lab.remove', { labId, typedName });
+      await backend().call('localEnsemble.remove', { labId, typedName });
       drop(labId);
     },
   };
@@ -96,19 +96,19 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
 
   /** @throws ApiError */
   async function start(): Promise<void> {
-    backend().on('lab.changed', take);
-    backend().on('lab.removed', ({ labId }) => drop(labId));
+    backend().on('localEnsemble.changed', take);
+    backend().on('localEnsemble.removed', ({ labId }) => drop(labId));
     // A host that was lost has forgotten who looks.
     backend().onLinkState((link) => {
       if (link.kind === 'open' && viewers > 0 && windowShown.value) askRoles(true);
     });
-    for (const lab of await backend().call('lab.list', {})) take(lab);
+    for (const lab of await backend().call('localEnsemble.list', {})) take(lab);
   }
 
   function askRoles(on: boolean): void {
     // Without it their roles are only older.
     void backend()
-      .call('lab.watch', { on })
+      .call('localEnsemble.watch', { on })
       .catch(() => undefined);
   }
 
@@ -127,9 +127,9 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
   /** Makes servers and waits until they serve. @param options without a name: one is found @throws ApiError */
   async function create(options: LabOptions): Promise<Lab> {
     creating.value = options;
-    const name = options.name ?? freeName(labs.value, t(options.servers === 1 ? 'lab.serverName' : 'lab.ensembleName'));
+    const name = options.name ?? freeName(labs.value, t(options.servers === 1 ? 'localEnsemble.serverName' : 'localEnsemble.ensembleName'));
     try {
-      return take(await backend().call('lab.create', { ...options, name }));
+      return take(await backend().call('localEnsemble.create', { ...options, name }));
     } finally {
       creating.value = null;
     }

@@ -20,24 +20,24 @@ function createLifecycleItems(state: LabServer['state'], run: HandlerFactory): M
   return [
     {
       id: 'start',
-      label: t('lab.startServerAction'),
+      label: t('localEnsemble.startServerAction'),
       icon: Play,
       disabled: isAlive(state) || state === 'starting',
-      run: run('startServer', t('lab.startFailed')),
+      run: run('startServer', t('localEnsemble.startFailed')),
     },
     {
       id: 'stop',
-      label: t('lab.stopServerAction'),
+      label: t('localEnsemble.stopServerAction'),
       icon: Square,
       disabled: !isAlive(state),
-      run: run('stopServer', t('lab.stopFailed')),
+      run: run('stopServer', t('localEnsemble.stopFailed')),
     },
     {
       id: 'restart',
-      label: t('lab.restartServerAction'),
+      label: t('localEnsemble.restartServerAction'),
       icon: RotateCw,
       disabled: !isAlive(state),
-      run: run('restartServer', t('lab.startFailed')),
+      run: run('restartServer', t('localEnsemble.startFailed')),
     },
   ];
 }
@@ -49,27 +49,27 @@ function createSignalItems(state: LabServer['state'], run: HandlerFactory, isWin
     state === 'paused'
       ? {
           id: 'resume',
-          label: t('lab.resumeServerAction'),
+          label: t('localEnsemble.resumeServerAction'),
           icon: Play,
-          run: run('resumeServer', t('lab.resumeFailed')),
+          run: run('resumeServer', t('localEnsemble.resumeFailed')),
         }
       : {
           id: 'pause',
-          label: t('lab.pauseServerAction'),
+          label: t('localEnsemble.pauseServerAction'),
           icon: Pause,
           disabled: !isAlive(state),
-          run: run('pauseServer', t('lab.pauseFailed')),
+          run: run('pauseServer', t('localEnsemble.pauseFailed')),
         };
   return [
     // Windows has no such signal.
     ...(isWindows ? [] : [pause]),
     {
       id: 'kill',
-      label: t('lab.killServerAction'),
+      label: t('localEnsemble.killServerAction'),
       icon: OctagonX,
       danger: true,
       disabled: !isAlive(state),
-      run: run('killServer', t('lab.killFailed')),
+      run: run('killServer', t('localEnsemble.killFailed')),
     },
   ];
 }
@@ -97,7 +97,7 @@ export function useServerMenu(shown: boolean): (lab: Lab, server: LabServer) => 
       { kind: 'separator', id: 's2' },
       {
         id: 'files',
-        label: t('lab.filesAction'),
+        label: t('localEnsemble.filesAction'),
         icon: FileText,
         run: () => dialogs.open({ kind: 'serverFiles', labId, serverId: id }),
       },

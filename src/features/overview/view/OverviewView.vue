@@ -168,7 +168,7 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
         >{{ t('start.copyConnectString') }}</Button
       >
       <Button v-if="hasLab" size="small" @click="workbench.openView(connectionId, 'lab')">{{
-        t('stage.learn')
+        t('lab.learn')
       }}</Button>
     </template>
     <template #about>

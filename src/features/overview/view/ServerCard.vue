@@ -32,7 +32,7 @@ const leads = computed(() => answers.value && server.role === 'leader');
 
 const role = computed(() => {
   if (!answers.value)
-    return state.value === 'running' ? t(`health.state.${serverState.value}`) : t(`lab.endedHere.${state.value}`);
+    return state.value === 'running' ? t(`health.state.${serverState.value}`) : t(`localEnsemble.endedHere.${state.value}`);
   return server.role === null ? '' : t(`panels.clusterPanel.roles.${server.role}`);
 });
 const here = computed(() =>
@@ -85,7 +85,7 @@ function act(what: 'start' | 'stop'): void {
         <IconButton
           size="small"
           :icon="Ellipsis"
-          :label="t('lab.actionsOfServer', { id: local.server.id, name: local.lab.name })"
+          :label="t('localEnsemble.actionsOfServer', { id: local.server.id, name: local.lab.name })"
         />
       </Menu>
     </div>

@@ -66,7 +66,7 @@ const doubtOf = usePasswordDoubt();
         :confidence="alarm.confidence"
         :title="alarm.title"
         :text="alarm.why"
-        :repair="t('monitoring.alarms.show')"
+        :repair="t('health.alarms.show')"
         @repair="workbench.openView(connectionId, 'health')"
       />
       <FindingRow
@@ -85,8 +85,8 @@ const doubtOf = usePasswordDoubt();
         :tone="tone"
         :confidence="confidence"
         :title="worded(title)"
-        :text="t('lens.asOf', { time: time(lenses.readingOf(connectionId, product).report?.atMs ?? 0) })"
-        :repair="t('lens.open', { name: product.name })"
+        :text="t('lenses.asOf', { time: time(lenses.readingOf(connectionId, product).report?.atMs ?? 0) })"
+        :repair="t('lenses.open', { name: product.name })"
         @repair="lenses.show(connectionId, product)"
       />
       <FindingRow

@@ -22,7 +22,7 @@ export interface PracticeParts extends SessionParts {
   readonly tell: Tell;
 }
 
-type Names = 'practice.list' | 'practice.begin' | 'practice.end' | 'practice.crash' | 'practice.put' | 'practice.count';
+type Names = 'playground.list' | 'playground.begin' | 'playground.end' | 'playground.crash' | 'playground.put' | 'playground.count';
 type Who = Pick<PracticeClient, 'recipe' | 'who'>;
 
 export interface PracticeService {
@@ -66,7 +66,7 @@ export function createPractice(parts: PracticeParts): PracticeService {
         observer: () => connection.client,
         told: () =>
           groups.get(connectionId) === group &&
-          tell('practice.changed', { connectionId, clients: clientsOf(connectionId) }),
+          tell('playground.changed', { connectionId, clients: clientsOf(connectionId) }),
       },
       { recipe, who, path },
     );
@@ -97,27 +97,27 @@ interface ParticipantRegistry {
 
 function createHandlers({ list, find, enter }: ParticipantRegistry): HandlersOf<Names> {
   return {
-    'practice.list': ({ connectionId }) => list(connectionId),
-    'practice.begin'({ connectionId, recipe, who, path, name }) {
+    'playground.list': ({ connectionId }) => list(connectionId),
+    'playground.begin'({ connectionId, recipe, who, path, name }) {
       enter(connectionId, { recipe, who }, path).begin(recipe, path, name);
       return null;
     },
-    async 'practice.end'({ connectionId, ...one }) {
+    async 'playground.end'({ connectionId, ...one }) {
       await find(connectionId, one)?.end();
       return null;
     },
-    'practice.crash'({ connectionId, ...one }) {
+    'playground.crash'({ connectionId, ...one }) {
       find(connectionId, one)?.crash();
       return null;
     },
-    async 'practice.put'({ connectionId, who, path, text }) {
+    async 'playground.put'({ connectionId, who, path, text }) {
       await enter(connectionId, { recipe: 'queue', who }, path).errand(path, async (own, signal) => {
         await openQueue(own, path).put(encodeUtf8(text), { signal });
         return {};
       });
       return null;
     },
-    async 'practice.count'({ connectionId, who, path }) {
+    async 'playground.count'({ connectionId, who, path }) {
       await enter(connectionId, { recipe: 'counter', who }, path).errand(path, async (own, signal) => ({
         number: await count(own, path, 1n, { signal }),
       }));

@@ -38,18 +38,18 @@ const put = ref<string | null>(null);
 const sentence = computed(() => {
   const { value: one } = client;
   if (recipe === 'counter')
-    return one?.number == null ? t('practice.countsNothing') : t('practice.counted', { n: number(one.number) });
-  if (put.value !== null && state.value === 'idle') return t('practice.hasPut', { entry: put.value });
-  if (one === undefined) return t('practice.state.idle');
+    return one?.number == null ? t('playground.countsNothing') : t('playground.counted', { n: number(one.number) });
+  if (put.value !== null && state.value === 'idle') return t('playground.hasPut', { entry: put.value });
+  if (one === undefined) return t('playground.state.idle');
   const time = span(Math.max(0, nowMs - one.sinceMs));
-  if (one.state === 'has') return t(`practice.has.${recipe}`, { time, entry: visible(one.entry ?? '') });
+  if (one.state === 'has') return t(`playground.has.${recipe}`, { time, entry: visible(one.entry ?? '') });
   if (one.state === 'waits')
     return one.ahead === null
-      ? t('practice.state.waitsForEntry', { time })
-      : count('practice.state.comesNext', one.ahead, { time });
-  if (one.state !== 'crashed') return t(`practice.state.${one.state}`);
+      ? t('playground.state.waitsForEntry', { time })
+      : count('playground.state.comesNext', one.ahead, { time });
+  if (one.state !== 'crashed') return t(`playground.state.${one.state}`);
   const leftMs = one.sinceMs + one.sessionTimeoutMs - nowMs;
-  return leftMs > 0 ? t('practice.state.crashed', { time: span(leftMs) }) : t('practice.state.crashedEnds');
+  return leftMs > 0 ? t('playground.state.crashed', { time: span(leftMs) }) : t('playground.state.crashedEnds');
 });
 const hex = (id: bigint): string => `0x${BigInt.asUintN(64, id).toString(16)}`;
 const session = computed(() => (client.value?.session == null ? null : hex(client.value.session)));
@@ -65,36 +65,36 @@ async function run(work: (actions: ReturnType<typeof practice.actions>) => Promi
   try {
     await work(practice.actions(connectionId, who));
   } catch (thrown) {
-    toasts.fail(t('practice.failed'), thrown);
+    toasts.fail(t('playground.failed'), thrown);
   } finally {
     busy.value = false;
   }
 }
 const putEntry = (): Promise<void> =>
   run(async (actions) => {
-    const entry = t('practice.entry', { n: practice.nextEntry() });
+    const entry = t('playground.entry', { n: practice.nextEntry() });
     await actions.put(path, entry);
     put.value = client.value?.failure == null ? entry : null;
   });
 </script>
 
 <template>
-  <section class="card" :class="[state, { counts: recipe === 'counter' }]" :aria-label="t(`practice.who.${who}`)">
+  <section class="card" :class="[state, { counts: recipe === 'counter' }]" :aria-label="t(`playground.who.${who}`)">
     <p class="head">
-      <span class="name">{{ t(`practice.who.${who}`) }}</span><span v-if="session" class="mono selectable session">{{
+      <span class="name">{{ t(`playground.who.${who}`) }}</span><span v-if="session" class="mono selectable session">{{
         session
       }}</span>
     </p>
     <p class="state" role="status">{{ sentence }}</p>
     <p v-if="nodeName || fence" class="facts">
       <span v-if="client?.node" class="truncate"
-        >{{ t('practice.node') }}
+        >{{ t('playground.node') }}
         <button type="button" class="link mono" @click="workbench.openNode(connectionId, client.node)">
           {{ nodeName }}
         </button></span
       >
       <span v-if="fence"
-        >{{ t('practice.fence') }} <span class="mono selectable">{{ fence }}</span></span
+        >{{ t('playground.fence') }} <span class="mono selectable">{{ fence }}</span></span
       >
     </p>
     <ErrorNote v-if="client?.failure" compact :failure="client.failure" />
@@ -105,26 +105,26 @@ const putEntry = (): Promise<void> =>
         :busy="busy"
         :disabled="!canBegin"
         @click="run((actions) => actions.count(path))"
-        >{{ t('practice.add') }}</Button
+        >{{ t('playground.add') }}</Button
       >
       <template v-else>
         <Button
           v-if="!active"
           size="small"
           :disabled="!canBegin || busy"
-          @click="run((actions) => actions.begin(recipe, path, t(`practice.who.${who}`)))"
-          >{{ t(`practice.begin.${recipe}`) }}</Button
+          @click="run((actions) => actions.begin(recipe, path, t(`playground.who.${who}`)))"
+          >{{ t(`playground.begin.${recipe}`) }}</Button
         >
         <template v-else>
           <Button size="small" :disabled="busy" @click="run((actions) => actions.end(recipe))">{{
-            state === 'has' || state === 'unsure' ? t(`practice.end.${recipe}`) : t('practice.stop')
+            state === 'has' || state === 'unsure' ? t(`playground.end.${recipe}`) : t('playground.stop')
           }}</Button>
           <Button v-if="client?.node" size="small" :disabled="busy" @click="run((actions) => actions.crash(recipe))">{{
-            t('practice.crash')
+            t('playground.crash')
           }}</Button>
         </template>
         <Button v-if="recipe === 'queue'" size="small" :disabled="!canBegin || busy" @click="putEntry">{{
-          t('practice.put')
+          t('playground.put')
         }}</Button>
       </template>
     </div>

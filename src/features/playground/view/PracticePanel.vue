@@ -31,7 +31,7 @@ const typed = computed({
   set: (next) => practice.setPath(connectionId, readVisible(next.trim())),
 });
 const problem = computed(() => problemOf(path.value) ?? undefined);
-const options = computed(() => RECIPES.map((value) => ({ value, label: t(`practice.recipe.${value}`) })));
+const options = computed(() => RECIPES.map((value) => ({ value, label: t(`playground.recipe.${value}`) })));
 const said = computed(() => {
   const timeoutMs = clients.value.find(({ state }) => state === 'crashed')?.sessionTimeoutMs ?? 0;
   return t(
@@ -47,14 +47,14 @@ onMounted(() => void practice.load(connectionId).catch(() => undefined));
 </script>
 
 <template>
-  <section class="practice" :aria-label="t('practice.label')">
+  <section class="practice" :aria-label="t('playground.label')">
     <div class="choice">
-      <Select v-model="recipe" :label="t('practice.what')" :options="options" />
+      <Select v-model="recipe" :label="t('playground.what')" :options="options" />
       <TextField
         v-model="typed"
         mono
-        :label="t('practice.path')"
-        :hint="t('practice.pathHint')"
+        :label="t('playground.path')"
+        :hint="t('playground.pathHint')"
         :problem="problem"
         :disabled="clients.some(isAtIt)"
       />

@@ -18,7 +18,7 @@ const isThere = computed(() => {
   const connection = connections.byId.get(connectionId);
   return connection !== undefined && mayPractise(connection);
 });
-const label = computed(() => t(recipe === 'lock' ? 'practice.tryLock' : 'practice.tryService'));
+const label = computed(() => t(recipe === 'lock' ? 'playground.tryLock' : 'playground.tryService'));
 
 function show(): void {
   practice.choose(connectionId, recipe);

@@ -5,14 +5,14 @@ import type { PracticeClient, PracticeRecipe } from './store.ts';
 
 /** @param states of both, in any order; who has not begun may be left out */
 export function explanation(recipe: PracticeRecipe, states: readonly PracticeClient['state'][]): MessageKey {
-  if (recipe === 'counter') return 'practice.explain.counter';
+  if (recipe === 'counter') return 'playground.explain.counter';
   const some = (...wanted: PracticeClient['state'][]): boolean => states.some((state) => wanted.includes(state));
-  if (some('crashed')) return `practice.explain.${recipe}.crashed`;
+  if (some('crashed')) return `playground.explain.${recipe}.crashed`;
   if (recipe !== 'service') {
-    if (some('over') && some('has')) return `practice.explain.${recipe}.tookOver`;
-    if (some('waits')) return `practice.explain.${recipe}.waits`;
+    if (some('over') && some('has')) return `playground.explain.${recipe}.tookOver`;
+    if (some('waits')) return `playground.explain.${recipe}.waits`;
   }
-  return some('has', 'unsure') ? `practice.explain.${recipe}.alone` : `practice.explain.${recipe}.idle`;
+  return some('has', 'unsure') ? `playground.explain.${recipe}.alone` : `playground.explain.${recipe}.idle`;
 }
 
 /** While one is so, the path is settled. */

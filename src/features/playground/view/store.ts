@@ -41,14 +41,14 @@ export const usePracticeStore = defineStore('practice', () => {
     byConnection.value = new Map(byConnection.value).set(connectionId, { ...of(connectionId), ...part });
   };
 
-  backend().on('practice.changed', ({ connectionId, clients }) => put(connectionId, { clients }));
+  backend().on('playground.changed', ({ connectionId, clients }) => put(connectionId, { clients }));
   useConnectionsStore().onClosed((connectionId) => {
     byConnection.value = new Map([...byConnection.value].filter(([id]) => id !== connectionId));
   });
 
   /** What runs already, in another window perhaps. @throws ApiError */
   const load = async (connectionId: string): Promise<void> =>
-    put(connectionId, { clients: await backend().call('practice.list', { connectionId }) });
+    put(connectionId, { clients: await backend().call('playground.list', { connectionId }) });
 
   const choose = (connectionId: string, recipe: PracticeRecipe): void => put(connectionId, { recipe });
   function setPath(connectionId: string, path: string): void {
@@ -63,11 +63,11 @@ export const usePracticeStore = defineStore('practice', () => {
   /** What one of the two does; each throws ApiError. */
   const actions = (connectionId: string, who: PracticeWho) => ({
     begin: (recipe: LastingRecipe, path: string, name: string) =>
-      backend().call('practice.begin', { connectionId, who, recipe, path, name }),
-    end: (recipe: LastingRecipe) => backend().call('practice.end', { connectionId, who, recipe }),
-    crash: (recipe: LastingRecipe) => backend().call('practice.crash', { connectionId, who, recipe }),
-    put: (path: string, text: string) => backend().call('practice.put', { connectionId, who, path, text }),
-    count: (path: string) => backend().call('practice.count', { connectionId, who, path }),
+      backend().call('playground.begin', { connectionId, who, recipe, path, name }),
+    end: (recipe: LastingRecipe) => backend().call('playground.end', { connectionId, who, recipe }),
+    crash: (recipe: LastingRecipe) => backend().call('playground.crash', { connectionId, who, recipe }),
+    put: (path: string, text: string) => backend().call('playground.put', { connectionId, who, path, text }),
+    count: (path: string) => backend().call('playground.count', { connectionId, who, path }),
   });
 
   return { of, load, choose, setPath, nextEntry, actions };

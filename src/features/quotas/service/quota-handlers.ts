@@ -37,7 +37,7 @@ export function quotaHandlers(
   connections: ConnectionsService,
   kept: Kept,
   journal: Journal,
-): HandlersOf<'quota.list' | 'quota.write'> {
+): HandlersOf<'quotas.list' | 'quotas.write'> {
   const unrooted = (connectionId: string): OpenConnection => {
     const connection = connections.get(connectionId);
     if (connection.client.chroot.length > 1)
@@ -45,8 +45,8 @@ export function quotaHandlers(
     return connection;
   };
   return {
-    'quota.list': ({ connectionId, path }, { signal }) => listQuotas(unrooted(connectionId).client, path, signal),
-    'quota.write': (params, { signal }) =>
+    'quotas.list': ({ connectionId, path }, { signal }) => listQuotas(unrooted(connectionId).client, path, signal),
+    'quotas.write': (params, { signal }) =>
       writeQuota(unrooted(params.connectionId), kept, journal, params, signal).then(() => null),
   };
 }
@@ -77,7 +77,7 @@ async function readQuota(client: ZooKeeper, path: string, signal: CancelSignal):
 }
 
 /** The quotas above, at and below a path, for a session without a chroot. */
-export async function listQuotas(client: ZooKeeper, path: string, signal: CancelSignal): Promise<Result<'quota.list'>> {
+export async function listQuotas(client: ZooKeeper, path: string, signal: CancelSignal): Promise<Result<'quotas.list'>> {
   const limited = pathLineage(path).slice(1, -1);
   let level = [path === '/' ? QUOTA_ROOT : QUOTA_ROOT + path];
   let room = QUOTA_FOLDERS_MAX;
@@ -103,7 +103,7 @@ async function writeQuota(
   connection: OpenConnection,
   kept: Kept,
   journal: Journal,
-  { path, limits, shown }: Params<'quota.write'>,
+  { path, limits, shown }: Params<'quotas.write'>,
   signal: CancelSignal,
 ): Promise<void> {
   if (!mayHaveQuota(path)) throw new UsageError('SystemPath', `${path} cannot have a quota`);

@@ -84,7 +84,7 @@ async function save(next: QuotaLimits): Promise<void> {
   try {
     await write(next, own.value);
     toasts.say(
-      t(KEYS.every((key) => next[key] === null) ? 'quota.removed' : 'quota.saved', { path }),
+      t(KEYS.every((key) => next[key] === null) ? 'quotas.removed' : 'quotas.saved', { path }),
       'success',
       undefined,
       connectionId,
@@ -99,33 +99,33 @@ async function save(next: QuotaLimits): Promise<void> {
 </script>
 
 <template>
-  <Dialog v-model:open="open" :width="520" :title="t('quota.title', { path })" :description="t('quota.text')">
-    <p v-if="!reachable">{{ t('quota.chroot') }}</p>
-    <ErrorNote v-else-if="state.failure" :failure="state.failure" :title="t('quota.notRead')" />
+  <Dialog v-model:open="open" :width="520" :title="t('quotas.title', { path })" :description="t('quotas.text')">
+    <p v-if="!reachable">{{ t('quotas.chroot') }}</p>
+    <ErrorNote v-else-if="state.failure" :failure="state.failure" :title="t('quotas.notRead')" />
     <ul v-else-if="other">
       <FindingRow
         tone="note"
-        :title="t('quota.other', { path: other.path })"
-        :text="t('quota.otherText')"
-        :repair="t('quota.show')"
+        :title="t('quotas.other', { path: other.path })"
+        :text="t('quotas.otherText')"
+        :repair="t('quotas.show')"
         @repair="dialogs.open({ kind: 'quota', connectionId, path: other.path })"
       />
     </ul>
     <div v-else class="form" @keydown.enter="may && save(limits)">
       <p v-if="used.count !== null" class="wide">
-        {{ count(own ? 'quota.used' : 'quota.usedNodes', used.count, { size: bytes(used.bytes ?? 0) }) }}
+        {{ count(own ? 'quotas.used' : 'quotas.usedNodes', used.count, { size: bytes(used.bytes ?? 0) }) }}
       </p>
       <TextField
         v-for="key in KEYS"
         :key="key"
         v-model="typed[key]"
-        :label="t(`quota.limits.${key}`)"
-        :placeholder="t('quota.noLimit')"
+        :label="t(`quotas.limits.${key}`)"
+        :placeholder="t('quotas.noLimit')"
         :disabled="access.readOnly"
-        :problem="Number.isNaN(limits[key]) ? t(`quota.bad.${FIELDS[key]}`) : undefined"
-        :hint="(limits[key] ?? Infinity) < (used[FIELDS[key]] ?? 0) ? t('quota.exceeded') : undefined"
+        :problem="Number.isNaN(limits[key]) ? t(`quotas.bad.${FIELDS[key]}`) : undefined"
+        :hint="(limits[key] ?? Infinity) < (used[FIELDS[key]] ?? 0) ? t('quotas.exceeded') : undefined"
       />
-      <p class="wide muted">{{ access.whyReadOnly || t('quota.effect') }}</p>
+      <p class="wide muted">{{ access.whyReadOnly || t('quotas.effect') }}</p>
       <div v-if="access.production && !access.readOnly" class="wide">
         <TextField
           v-model="name"
@@ -133,11 +133,11 @@ async function save(next: QuotaLimits): Promise<void> {
           :label="t('common.typeName', { name: visible(nodeName(path)), connection: access.connectionName })"
         />
       </div>
-      <ErrorNote v-if="failure" class="wide" :failure="failure" :title="t('quota.failed')" />
+      <ErrorNote v-if="failure" class="wide" :failure="failure" :title="t('quotas.failed')" />
     </div>
     <template #footer>
       <Button v-if="own" class="remove" :disabled="!allowed" @click="save(each(() => null))">{{
-        t('quota.remove')
+        t('quotas.remove')
       }}</Button>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button variant="primary" :disabled="!may" :busy="busy" @click="save(limits)">{{ t('common.save') }}</Button>

@@ -32,7 +32,7 @@ const columns = computed<Column<Quota>[]>(() => [
     mono: true,
     text: (quota) => visible(quota.path),
   },
-  ...QUOTA_MEASURES.map((key) => ({ key, label: t(`quota.${key}`), width: 'minmax(0, 240px)', numeric: true })),
+  ...QUOTA_MEASURES.map((key) => ({ key, label: t(`quotas.${key}`), width: 'minmax(0, 240px)', numeric: true })),
 ]);
 
 function useInWords(quota: Quota, measure: QuotaMeasure): string {
@@ -41,7 +41,7 @@ function useInWords(quota: Quota, measure: QuotaMeasure): string {
     amount === null ? t('common.unknown') : (measure === 'bytes' ? bytes : number)(amount);
   return limit === null
     ? format(used)
-    : t(hard ? 'quota.ofHard' : 'quota.ofSoft', { used: format(used), limit: format(limit) });
+    : t(hard ? 'quotas.ofHard' : 'quotas.ofSoft', { used: format(used), limit: format(limit) });
 }
 
 const edit = (at: string | null): void => void (at !== null && dialogs.open({ kind: 'quota', connectionId, path: at }));
@@ -50,16 +50,16 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
 <template>
   <div v-if="reachable">
     <div class="head">
-      <h3 class="part-title">{{ t('quota.all') }}</h3>
+      <h3 class="part-title">{{ t('quotas.all') }}</h3>
       <button v-if="mayHaveQuota(subject)" type="button" class="link truncate" @click="edit(subject)">
-        {{ t('quota.edit', { path: subject }) }}
+        {{ t('quotas.edit', { path: subject }) }}
       </button>
     </div>
-    <ErrorNote v-if="state.failure" compact :failure="state.failure" :title="t('quota.notRead')" />
+    <ErrorNote v-if="state.failure" compact :failure="state.failure" :title="t('quotas.notRead')" />
     <DataTable
       v-else-if="rows.length > 0"
       :selected="null"
-      :label="t('quota.all')"
+      :label="t('quotas.all')"
       :columns="columns"
       :rows="rows"
       :key-of="(quota: Quota) => quota.path"
@@ -70,8 +70,8 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
         <ShareBar v-if="useOf(row, measure).limit !== null" v-bind="useOf(row, measure).bar" />
       </template>
     </DataTable>
-    <p v-else-if="state.quotas">{{ t('quota.none') }}</p>
-    <p v-if="state.more">{{ t('quota.more') }}</p>
+    <p v-else-if="state.quotas">{{ t('quotas.none') }}</p>
+    <p v-if="state.more">{{ t('quotas.more') }}</p>
   </div>
 </template>
 

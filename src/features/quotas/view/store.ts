@@ -24,7 +24,7 @@ export function useQuotas(connectionId: string, path: () => string) {
     if (!reachable) return;
     const mine = ++readings;
     const answer = await backend()
-      .call('quota.list', { connectionId, path: path() })
+      .call('quotas.list', { connectionId, path: path() })
       .catch((thrown: unknown) => ({ failure: failureOf(thrown) }));
     if (mine === readings) Object.assign(state, { failure: null }, answer);
   }
@@ -33,7 +33,7 @@ export function useQuotas(connectionId: string, path: () => string) {
   /** @param shown the quota as it was shown @throws ApiError */
   async function write(limits: QuotaLimits, shown: Quota | undefined): Promise<void> {
     await backend()
-      .call('quota.write', { connectionId, path: path(), limits, shown: shown?.mzxid ?? null })
+      .call('quotas.write', { connectionId, path: path(), limits, shown: shown?.mzxid ?? null })
       .finally(() => writes.value++);
   }
   /** Nodes at and below the path, for one that has no quota to count them; null where that cannot be had. */

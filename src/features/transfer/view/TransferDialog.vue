@@ -207,8 +207,8 @@ if (kind === 'export') {
         v-if="exact"
         v-model="withDescendants"
         class="descendants"
-        :label="t('many.withDescendants')"
-        :hint="t('many.parentsIncluded')"
+        :label="t('bulkEdit.withDescendants')"
+        :hint="t('bulkEdit.parentsIncluded')"
       />
     </form>
     <template v-else>

@@ -106,7 +106,7 @@ test('is copied to an ensemble, and compared with one, as the file that it is', 
   const { h, connectionId } = await opened();
   const live = await h.open();
   const from = { kind: 'live' as const, connectionId, path: '/config' };
-  const job = await h.call('transfer.read', {
+  const job = await h.call('jobs.read', {
     dryRun: true,
     work: {
       kind: 'write',
@@ -121,7 +121,7 @@ test('is copied to an ensemble, and compared with one, as the file that it is', 
     },
   });
   expect(job.work).toMatchObject({ from: { kind: 'file', file: FILE, below: 'config' } });
-  const compared = await h.call('transfer.read', {
+  const compared = await h.call('jobs.read', {
     dryRun: false,
     work: {
       kind: 'compare',

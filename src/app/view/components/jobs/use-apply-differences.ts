@@ -73,8 +73,8 @@ export function useApplyDifferences(work: Readonly<Ref<CompareWork | null>>, dif
   function applyLabel(to: 'a' | 'b'): string {
     const side = { side: t(`transfer.compare.${to}`) };
     const nodes = checkedNodes.value[to];
-    if (all.value) return count('many.compare.apply', nodes.length, side);
-    return count('many.compare.applySubtrees', nodes.filter(({ below }) => below).length, side);
+    if (all.value) return count('bulkEdit.compare.apply', nodes.length, side);
+    return count('bulkEdit.compare.applySubtrees', nodes.filter(({ below }) => below).length, side);
   }
 
   /** Applies the highlighted difference. It is offered only while no row is checked. */

@@ -79,7 +79,7 @@ const title = computed(() => {
   if (breaks !== undefined) return t('node.delete.titleLock', { ...named, who: visible(breaks.who) });
   if (only === undefined) return t('node.delete.title', named);
   const plan = preview.value;
-  if (plan === null || plan.truncated || plan.nodes === 0) return t('many.delete.title', named);
+  if (plan === null || plan.truncated || plan.nodes === 0) return t('bulkEdit.delete.title', named);
   return count('node.delete.titleMany', plan.nodes, named);
 });
 const offersDescendants = computed(
@@ -206,7 +206,7 @@ onBeforeUnmount(() => {
       v-if="offersDescendants && phase !== 'done'"
       v-model="withDescendants"
       class="descendants"
-      :label="t('many.delete.withDescendants')"
+      :label="t('bulkEdit.delete.withDescendants')"
       :disabled="phase === 'deleting'"
     />
     <div v-if="phase === 'counting' && !failure" class="busy" role="status">

@@ -54,7 +54,7 @@ export function useManyCommands(): (
     ).map(([kind, icon]) => ({
       id: kind,
       icon,
-      label: t(`many.${kind}`),
+      label: t(`bulkEdit.${kind}`),
       disabled: readOnly,
       run: () => dialogs.open({ kind, connectionId, paths, found: found?.() }),
     }));

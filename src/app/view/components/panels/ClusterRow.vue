@@ -67,7 +67,7 @@ const latency = computed(() => {
 const why = computed(() => {
   const known = local.value?.server.failure?.reason;
   const ended = known === undefined || endedHere.value !== 'failed' ? undefined : any(known.key, known.params);
-  if (endedHere.value !== null) return ended ?? t(`lab.endedHere.${endedHere.value}`);
+  if (endedHere.value !== null) return ended ?? t(`localEnsemble.endedHere.${endedHere.value}`);
   return explainFailure(state.value, server) ?? t(`health.state.${state.value}`);
 });
 const synced = computed(() =>
@@ -99,7 +99,7 @@ const refused = computed(() =>
           <IconButton
             size="small"
             :icon="Ellipsis"
-            :label="t('lab.actionsOfServer', { id: local.server.id, name: local.lab.name })"
+            :label="t('localEnsemble.actionsOfServer', { id: local.server.id, name: local.lab.name })"
           />
         </Menu>
         <span class="sr-only">{{ t(`health.state.${state}`) }}</span>

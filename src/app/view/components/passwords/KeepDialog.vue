@@ -60,12 +60,12 @@ async function save(): Promise<void> {
     open
     persistent
     :width="460"
-    :title="t('keeping.title')"
-    :description="t('keeping.text')"
+    :title="t('passwords.title')"
+    :description="t('passwords.text')"
     @update:open="busy || emit('close')"
   >
     <form id="keep-secrets" class="form" @submit.prevent="save">
-      <RadioGroupRoot v-model="kind" class="kinds" :aria-label="t('keeping.title')" :disabled="busy">
+      <RadioGroupRoot v-model="kind" class="kinds" :aria-label="t('passwords.title')" :disabled="busy">
         <RadioGroupItem
           v-for="each in kinds"
           :key="each"
@@ -73,30 +73,30 @@ async function save(): Promise<void> {
           :value="each"
           :disabled="each === 'keychain' && state.keychainProblem !== null"
         >
-          <span class="name">{{ t(`keeping.kinds.${each}`) }}</span>
+          <span class="name">{{ t(`passwords.kinds.${each}`) }}</span>
           <span class="what">{{
             each === 'keychain' && state.keychainProblem
-              ? t('keeping.noKeychain', { why: state.keychainProblem })
-              : t(`keeping.hints.${each}`)
+              ? t('passwords.noKeychain', { why: state.keychainProblem })
+              : t(`passwords.hints.${each}`)
           }}</span>
         </RadioGroupItem>
       </RadioGroupRoot>
       <template v-if="under">
-        <TextField v-model="current" type="password" :label="t('keeping.current')" :disabled="busy || anew" />
-        <Checkbox v-model="anew" :label="t('keeping.anew')" :hint="t('keeping.anewHint')" />
+        <TextField v-model="current" type="password" :label="t('passwords.current')" :disabled="busy || anew" />
+        <Checkbox v-model="anew" :label="t('passwords.anew')" :hint="t('passwords.anewHint')" />
       </template>
       <div v-if="kind === 'passphrase'" class="pair">
-        <TextField v-model="passphrase" type="password" :label="t('keeping.new')" :disabled="busy" />
+        <TextField v-model="passphrase" type="password" :label="t('passwords.new')" :disabled="busy" />
         <TextField
           v-model="repeated"
           type="password"
-          :label="t('keeping.repeat')"
+          :label="t('passwords.repeat')"
           :disabled="busy"
-          :problem="differs ? t('keeping.differs') : undefined"
+          :problem="differs ? t('passwords.differs') : undefined"
         />
       </div>
     </form>
-    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('keeping.keepFailed')" />
+    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('passwords.keepFailed')" />
     <template #footer>
       <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button variant="primary" type="submit" form="keep-secrets" :busy="busy" :disabled="!ready">{{

@@ -11,8 +11,8 @@ const place = computed(() => keeping.state?.place);
 
 <template>
   <p v-if="place" class="place">
-    {{ t(`keeping.kept.${place}`) }}
-    <button type="button" @click="keeping.deciding = true">{{ t('keeping.change') }}</button>
+    {{ t(`passwords.kept.${place}`) }}
+    <button type="button" @click="keeping.deciding = true">{{ t('passwords.change') }}</button>
   </p>
 </template>
 

@@ -44,24 +44,24 @@ function forgotten(): void {
     open
     persistent
     :width="420"
-    :title="t('keeping.unlockTitle')"
-    :description="t('keeping.unlockText')"
+    :title="t('passwords.unlockTitle')"
+    :description="t('passwords.unlockText')"
     @update:open="answer(null)"
   >
     <form id="unlock-secrets" @submit.prevent="answer(typed)">
       <TextField
         v-model="typed"
         type="password"
-        :label="t('keeping.passphrase')"
-        :problem="wrong ? t('keeping.wrong') : undefined"
+        :label="t('passwords.passphrase')"
+        :problem="wrong ? t('passwords.wrong') : undefined"
       />
     </form>
-    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('keeping.unlockFailed')" />
+    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('passwords.unlockFailed')" />
     <template #footer>
-      <Button class="left" variant="ghost" @click="forgotten">{{ t('keeping.forgotten') }}</Button>
-      <Button :disabled="busy" @click="answer(null)">{{ t('keeping.notNow') }}</Button>
+      <Button class="left" variant="ghost" @click="forgotten">{{ t('passwords.forgotten') }}</Button>
+      <Button :disabled="busy" @click="answer(null)">{{ t('passwords.notNow') }}</Button>
       <Button variant="primary" type="submit" form="unlock-secrets" :busy="busy" :disabled="typed === ''">{{
-        t('keeping.unlock')
+        t('passwords.unlock')
       }}</Button>
     </template>
   </Dialog>

@@ -93,7 +93,7 @@ const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: st
         icon: Unplug,
         tone: 'warning',
         title: t(wasThere ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
-        text: notServing.value === null ? said : t(`lab.banner.${notServing.value}`),
+        text: notServing.value === null ? said : t(`localEnsemble.banner.${notServing.value}`),
       };
     }
     case 'expired':
@@ -172,7 +172,7 @@ async function startServers(): Promise<void> {
   try {
     await labs.run(lab.value.labId);
   } catch (thrown) {
-    toasts.fail(t('lab.startFailed'), thrown);
+    toasts.fail(t('localEnsemble.startFailed'), thrown);
   }
 }
 
@@ -220,7 +220,7 @@ useCommand(
         :busy="notServing === 'starting'"
         @click="startServers"
       >
-        {{ t('lab.bannerStart') }}
+        {{ t('localEnsemble.bannerStart') }}
       </Button>
       <Button
         v-if="chrootMissing && !connection.readOnly"

@@ -95,10 +95,10 @@ async function endWrites(): Promise<void> {
       v-if="labOf(connection)?.onStage"
       type="button"
       class="read-only lifted"
-      :title="t('stage.isOpenAbout')"
+      :title="t('lab.isOpenAbout')"
       @click="useWorkbenchStore().openView(connection.connectionId, 'lab')"
     >
-      <Microscope :size="11" aria-hidden="true" />{{ t('stage.isOpen') }}
+      <Microscope :size="11" aria-hidden="true" />{{ t('lab.isOpen') }}
     </button>
     <span class="gap" />
     <RunningJobs />

@@ -51,7 +51,7 @@ const counts = computed<Partial<Record<ViewName, Count>>>(() => {
   ].join(t('health.list'));
   const alarms = monitoring.of(connectionId)?.alarms.length ?? 0;
   return {
-    ...(alarms > 0 && { health: { figure: alarms, note: count('monitoring.alarms.count', alarms), troubled: true } }),
+    ...(alarms > 0 && { health: { figure: alarms, note: count('health.alarms.count', alarms), troubled: true } }),
     ...(clients > 0 && { sessions: { figure: clients, note: count('overview.facts.sessions', clients) } }),
     ...(held > 0 && { locks: { figure: held, note: locks } }),
     ...(services > 0 && { services: { figure: services, note: number(services) } }),

@@ -95,7 +95,7 @@ function breakIt(): void {
     <DetailPart v-if="lock.product" :title="t('locks.detail.product', { name: lock.product.name })">
       <p class="consequence">{{ t('locks.detail.productText') }}</p>
       <Button size="small" @click="lenses.show(connectionId, lock.product)">{{
-        t('lens.open', { name: lock.product.name })
+        t('lenses.open', { name: lock.product.name })
       }}</Button>
     </DetailPart>
     <DetailPart v-else-if="lock.confidence !== 'confirmed'" :title="t('locks.column.kind')">
