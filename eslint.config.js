@@ -28,7 +28,7 @@ const insteadOf = {
   ],
   'take a Random (src/core/base/random.ts)': ['crypto'],
   'take a Logger (src/core/base/logger.ts)': ['console'],
-  'use Uint8Array and the routines of src/base': ['Buffer', 'TextEncoder', 'TextDecoder', 'atob', 'btoa'],
+  'use Uint8Array and the routines of src/core/base': ['Buffer', 'TextEncoder', 'TextDecoder', 'atob', 'btoa'],
   'let the host hand it in': [
     'process',
     'globalThis',
