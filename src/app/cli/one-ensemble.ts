@@ -22,7 +22,7 @@ import { nodeStore } from '../../platform/files/node-store.ts';
 import { nodeWays } from '../../platform/routes/node-way.ts';
 import { sshHost, sshTunnels } from '../../platform/routes/ssh/ssh-route.ts';
 import { loginRefusal } from '../service/connection-test/server-clock.ts';
-import type { Asking } from '../../features/sessions/service/asking.ts';
+import type { Asking } from '../service/server-queries/asking.ts';
 import { withTimeout } from '../../core/tasks/cancel.ts';
 import { JUTE_MAX_BUFFER_DEFAULT } from '../../core/wire/framing.ts';
 import { openAppSecrets } from '../node/app-secrets.ts';

@@ -3,7 +3,7 @@
 import { open, rm, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { systemCode } from '../../core/base/thrown.ts';
-import { isStream, saveFile } from '../../features/console/node/save-file.ts';
+import { isStream, saveFile } from '../../platform/files/save-file.ts';
 import { fileFailure } from '../../platform/files/file-failure.ts';
 import { writtenPlace } from '../../platform/transfer/regular-file.ts';
 

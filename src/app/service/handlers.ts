@@ -3,10 +3,10 @@
 import type { IdentityParts } from './acl/identities.ts';
 import { aclEditorHandlers } from './acl/acl-editor-handlers.ts';
 import { aclHandlers } from './acl/acl-service.ts';
-import { secretHandlers } from './app/secrets-handlers.ts';
-import { appHandlers, type StartChoice, type SettingsService } from './app/app-service.ts';
-import type { Notices } from './app/notices.ts';
-import type { createWindowDesk } from './app/window-desk.ts';
+import { secretHandlers } from './shell/secrets-handlers.ts';
+import { appHandlers, type StartChoice, type SettingsService } from './shell/app-service.ts';
+import type { Notices } from './shell/notices.ts';
+import type { createWindowDesk } from './shell/window-desk.ts';
 import { clusterHandlers, type ClusterService } from './cluster/cluster-service.ts';
 import { comparisonHandlers } from '../../features/comparisons/service/comparison-handlers.ts';
 import { configurationHandlers } from '../../features/configuration/service/configuration-handlers.ts';

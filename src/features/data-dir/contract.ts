@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
-import { FILE_PROBLEMS, REMEDIES, SKIP_REASONS } from './core/file-problems.ts';
+import { FILE_PROBLEMS, REMEDIES, SKIP_REASONS } from './contract/file-problems.ts';
 import { command } from '../../app/contract/define.ts';
 import { ConnectionRef, Count, Id64, ZPath } from '../../app/contract/shapes.ts';
 import { SessionDeeds, TransferNode, WriteWork } from '../../app/contract/jobs.ts';

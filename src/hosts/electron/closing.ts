@@ -6,7 +6,7 @@
 
 import type { EventEmitter } from 'node:events';
 import { dialog, type App, type BrowserWindow } from 'electron';
-import type { WindowDesk } from '../../app/service/app/window-desk.ts';
+import type { WindowDesk } from '../../app/service/shell/window-desk.ts';
 import type { Texts } from './texts.ts';
 
 export interface ClosingOptions {

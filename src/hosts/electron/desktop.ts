@@ -21,7 +21,7 @@ import type { Logger } from '../../core/base/logger.ts';
 import { errorMessage } from '../../core/base/thrown.ts';
 import type { Arrival, PageMenu } from '../../app/contract/window.ts';
 import { nodeStore } from '../../platform/files/node-store.ts';
-import type { WindowDesk } from '../../app/service/app/window-desk.ts';
+import type { WindowDesk } from '../../app/service/shell/window-desk.ts';
 import type { AppFiles } from '../../app/node/app-files.ts';
 import { openAppSecrets } from '../../app/node/app-secrets.ts';
 import { composeApp, type App } from '../../app/node/compose.ts';

@@ -4,8 +4,8 @@ import { randomUUID } from 'node:crypto';
 import type { Stats } from 'node:fs';
 import { open, rename, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { systemCode } from '../../../core/base/thrown.ts';
-import { syncFolder } from '../../../platform/files/file-bytes.ts';
+import { systemCode } from '../../core/base/thrown.ts';
+import { syncFolder } from './file-bytes.ts';
 
 const OWNER_ONLY = 0o600;
 const PERMISSION_BITS = 0o7777;

@@ -1,8 +1,8 @@
 /** As much of SOCKS 5 (RFC 1928) as the lab needs: CONNECT without a login. Java's sockets speak it, so both engines do. */
 
 import type { Socket } from 'node:net';
-import { encodeUtf8 } from '../../../core/base/text.ts';
-import { ConnectionLostError, WireError } from '../../../core/model/errors.ts';
+import { encodeUtf8 } from '../../core/base/text.ts';
+import { ConnectionLostError, WireError } from '../../core/model/errors.ts';
 
 const VERSION = 5;
 const NO_LOGIN = 0;

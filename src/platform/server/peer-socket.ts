@@ -2,7 +2,7 @@
 
 import { connect, type Socket } from 'node:net';
 import type { Endpoint } from '../../server/replication/quorum/server-spec.ts';
-import { socksConnect } from '../../features/lab/node/socks.ts';
+import { socksConnect } from '../network/socks.ts';
 import { socketReason } from '../network/socket-reason.ts';
 import type { QuorumTls } from '../tls/quorum-tls.ts';
 

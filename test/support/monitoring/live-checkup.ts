@@ -8,7 +8,7 @@ import { DEFAULT_RULES } from '../../../src/features/health/core/rules/rules.ts'
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
 import { askAll, nothingKept } from '../../../src/app/service/cluster/cluster-round.ts';
 import { runCheckup } from '../../../src/features/health/service/run-checkup.ts';
-import type { Asking } from '../../../src/features/sessions/service/asking.ts';
+import type { Asking } from '../../../src/app/service/server-queries/asking.ts';
 import { createCancel, unlessCancelled } from '../../../src/core/tasks/cancel.ts';
 import { JUTE_MAX_BUFFER_DEFAULT } from '../../../src/core/wire/framing.ts';
 import { fourLetterWord } from '../raw-client.ts';

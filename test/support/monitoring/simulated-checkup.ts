@@ -11,7 +11,7 @@ import { DEFAULT_RULES } from '../../../src/features/health/core/rules/rules.ts'
 import { reportText } from '../../../src/features/health/core/messages/wording.ts';
 import { askAll, nothingKept } from '../../../src/app/service/cluster/cluster-round.ts';
 import { runCheckup } from '../../../src/features/health/service/run-checkup.ts';
-import type { Asking } from '../../../src/features/sessions/service/asking.ts';
+import type { Asking } from '../../../src/app/service/server-queries/asking.ts';
 import { createCancel } from '../../../src/core/tasks/cancel.ts';
 import { simulatedMonitor, type SimulatedServers } from './simulated-servers.ts';
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { expect, onTestFinished, test } from 'vitest';
 import { nodeStore } from '../../../src/platform/files/node-store.ts';
-import { openDocument } from '../../../src/app/service/app/documents.ts';
+import { openDocument } from '../../../src/app/service/shell/documents.ts';
 import { readProfiles } from '../../../src/app/service/profiles/profiles-service.ts';
 import { causeIn } from '../../../src/app/view/i18n/causes.ts';
 

@@ -3,8 +3,8 @@
  * digests are disabled or, before 3.6, do not exist. Equal counts do not prove that the data is equal.
  */
 
-import type { ServerStatus } from '../../../../app/contract/cluster.ts';
-import type { Confidence } from '../../../../core/model/confidence.ts';
+import type { ServerStatus } from '../../contract/cluster.ts';
+import type { Confidence } from '../../../core/model/confidence.ts';
 
 /** What one server reported with `srvr`. */
 export type NodeCountReading = Pick<

@@ -3,7 +3,7 @@
  * replies, so that they cannot disagree.
  */
 
-import type { Alarm } from '../contract.ts';
+import type { Alarm } from '../../../features/health/contract.ts';
 import { judgeHealth, type Answer, type EnsembleHealth, type RoundFacts } from '../../../core/model/ensemble-health.ts';
 
 const STATES = {

@@ -9,7 +9,7 @@ import { Endpoint } from '../../../core/transfer/endpoint.ts';
 import { refuseSystem } from '../../../core/transfer/rules.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf, Tell } from '../context.ts';
-import { liveGround } from '../../../features/search/service/ground.ts';
+import { liveGround } from '../scan/ground.ts';
 import { endpointSourceOf, type SessionParts } from '../jobs/job-sessions.ts';
 import { identitiesOf, type IdentityParts } from './identities.ts';
 import { groupByAcl } from './scan-acls.ts';

@@ -10,7 +10,7 @@ import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { Caller, HandlersOf, Tell } from '../context.ts';
 import type { AskServer, Ports } from '../ports.ts';
-import type { SettingsService } from '../app/app-service.ts';
+import type { SettingsService } from '../shell/app-service.ts';
 import { createCancel } from '../../../core/tasks/cancel.ts';
 import type { KnownPlace } from '../../../core/model/server-names.ts';
 import { askAll, hasMoved, noted, nothingKept, type Kept } from './cluster-round.ts';

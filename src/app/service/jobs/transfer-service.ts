@@ -17,7 +17,7 @@ import type { Tell } from '../context.ts';
 import { toFailure } from '../failure.ts';
 import type { Journal, OpenOperation } from '../history/journal.ts';
 import type { Ports } from '../ports.ts';
-import type { Notices } from '../app/notices.ts';
+import type { Notices } from '../shell/notices.ts';
 import type { CreateJob, Job, JobEnd, JobItem, JobProgress } from '../../../core/transfer/api.ts';
 import { describeJob, mapProfileIds, reconnectWork, refuseReadOnly } from './job-connections.ts';
 import { feedEntriesOf } from './job-feed.ts';

@@ -11,8 +11,8 @@ import { ACCESS_SECRETS, type AccessSecretName } from '../../contract/access.ts'
 import { Profile, type ProfileDraft } from '../../contract/connections.ts';
 import { plainConnectString } from '../../../core/model/connect-string.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { openDocument, readDocument, type DocumentSpec } from '../app/documents.ts';
-import type { Notices } from '../app/notices.ts';
+import { openDocument, readDocument, type DocumentSpec } from '../shell/documents.ts';
+import type { Notices } from '../shell/notices.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { SecretStore, Store } from '../ports.ts';
 import { newId } from '../util/ids.ts';

@@ -4,13 +4,13 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { BOUNDS, Reader, type LensSource } from '../../lenses/core/kit/reader.ts';
+import { BOUNDS, Reader, type LensSource } from '../../../features/lenses/core/kit/reader.ts';
 import type { ServerTraits } from '../../../core/model/capabilities.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { Endpoint } from '../../../core/transfer/endpoint.ts';
 import { NameList } from '../../../core/transfer/walk/name-list.ts';
-import type { Source } from '../../../app/service/sources/source.ts';
+import type { Source } from '../sources/source.ts';
 import { findStat } from '../../../core/client/presence.ts';
 
 /** More children than this are counted and not listed. */

@@ -10,11 +10,11 @@ import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { CancelledError, ConnectionLostError, ZooError } from '../../../core/model/errors.ts';
 import { isLoopback } from '../../../core/model/server-names.ts';
-import { noted } from '../../../app/service/cluster/cluster-round.ts';
-import { isRefused } from '../../../app/service/cluster/parse-srvr.ts';
-import { SERVER_TIMEOUT_MS } from '../../../app/service/cluster/server-round.ts';
-import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
-import type { AskServer } from '../../../app/service/ports.ts';
+import { noted } from '../cluster/cluster-round.ts';
+import { isRefused } from '../cluster/parse-srvr.ts';
+import { SERVER_TIMEOUT_MS } from '../cluster/server-round.ts';
+import type { OpenConnection } from '../connections/open-connection.ts';
+import type { AskServer } from '../ports.ts';
 import { parseAdmin } from './parse-admin.ts';
 
 /** Of Apache's AdminServer, unless its zoo.cfg says otherwise. */

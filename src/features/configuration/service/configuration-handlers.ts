@@ -2,7 +2,7 @@
 
 import { SERVER_TRAITS } from '../../../core/model/capabilities.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
-import { nodesOfSource } from '../../coordination/service/nodes.ts';
+import { nodesOfSource } from '../../../app/service/scan/nodes.ts';
 import type { Ports } from '../../../app/service/ports.ts';
 import type { Sources } from '../../../app/service/sources/sources.ts';
 import { readSettings } from './read-settings.ts';

@@ -9,7 +9,7 @@ import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
 import { mapPooled } from '../../../core/tasks/pool.ts';
-import type { Nodes } from '../../coordination/service/nodes.ts';
+import type { Nodes } from '../../../app/service/scan/nodes.ts';
 import { plainData } from '../../../app/service/util/plain-bytes.ts';
 
 /** Longer values are told by their size. */

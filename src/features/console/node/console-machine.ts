@@ -10,7 +10,7 @@ import { makeDirectory } from '../../../platform/files/make-directory.ts';
 import { localClockWithZone, zoneMinutes } from '../../../platform/runtime/local-time.ts';
 import { fileFailure } from '../../../platform/files/file-failure.ts';
 import { openRegular, writtenPlace } from '../../../platform/transfer/regular-file.ts';
-import { isStream, saveFile } from './save-file.ts';
+import { isStream, saveFile } from '../../../platform/files/save-file.ts';
 import { sharedLogFolder } from './shared-log.ts';
 
 interface MachineOptions {

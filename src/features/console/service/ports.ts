@@ -8,7 +8,7 @@ import type { EndpointSource } from '../../../core/transfer/endpoint.ts';
 import type { TransferTools } from '../../../core/transfer/ports.ts';
 import type { Journal } from '../../../app/service/history/journal.ts';
 import type { ConsoleMachine, ExportFiles, Hash } from '../../../app/service/ports.ts';
-import type { Asking } from '../../sessions/service/asking.ts';
+import type { Asking } from '../../../app/service/server-queries/asking.ts';
 
 /** A session that is the console's own, as zkCli's is: `close`, `addauth` and `removewatches` touch nobody else. */
 export interface ConsoleSession {

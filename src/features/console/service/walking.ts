@@ -10,7 +10,7 @@ import { Endpoint } from '../../../core/transfer/endpoint.ts';
 import { namesOf, relativePath } from '../../../core/transfer/order.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
 import { isLeft } from '../../../core/transfer/source.ts';
-import { liveGround, noteUnreadable, visitAll, type Walking } from '../../search/service/ground.ts';
+import { liveGround, noteUnreadable, visitAll, type Walking } from '../../../app/service/scan/ground.ts';
 import { refusal } from './console-error.ts';
 import type { Invocation } from './invocation.ts';
 

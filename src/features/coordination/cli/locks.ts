@@ -7,7 +7,7 @@ import { KeeperError } from '../../../core/model/errors.ts';
 import { lensFolder } from '../../lenses/node/lens-folder.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { findKnown, readOne, searchAll, type About } from '../service/finder.ts';
-import { nodesOfEndpoint } from '../service/nodes.ts';
+import { nodesOfEndpoint } from '../../../app/service/scan/nodes.ts';
 import { loadLenses } from '../../lenses/service/shelf.ts';
 import { listEphemeralPaths } from '../../sessions/service/client-book.ts';
 import { findSessions } from '../../sessions/service/find-sessions.ts';

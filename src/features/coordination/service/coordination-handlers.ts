@@ -10,13 +10,13 @@ import type { OpenConnection } from '../../../app/service/connections/open-conne
 import type { HandlersOf, Tell } from '../../../app/service/context.ts';
 import { loadLenses } from '../../lenses/service/shelf.ts';
 import type { AskServer, Ports } from '../../../app/service/ports.ts';
-import { askingOf } from '../../sessions/service/asking.ts';
+import { askingOf } from '../../../app/service/server-queries/asking.ts';
 import { listEphemeralPaths } from '../../sessions/service/client-book.ts';
 import { findSessions } from '../../sessions/service/find-sessions.ts';
 import type { Sources } from '../../../app/service/sources/sources.ts';
 import { endpointSourceOf, type SessionParts } from '../../../app/service/jobs/job-sessions.ts';
 import { findAll, findKnown, readOne, searchAll, type About } from './finder.ts';
-import { nodesOfSource, type Nodes } from './nodes.ts';
+import { nodesOfSource, type Nodes } from '../../../app/service/scan/nodes.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
 

@@ -8,7 +8,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
 import { mapPooled } from '../../../core/tasks/pool.ts';
 import { lookAt, type Found, type LookWish } from './look.ts';
-import type { NodeReader } from './nodes.ts';
+import type { NodeReader } from '../../../app/service/scan/nodes.ts';
 import { isEmptyFolder } from './places.ts';
 
 const AT_ONCE_MAX = 16;

@@ -12,7 +12,7 @@ import type { Endpoint } from '../../../core/transfer/endpoint.ts';
 import { findCandidates } from './candidates.ts';
 import { findBelow, type Findable } from './find.ts';
 import { lookAt, type LookWish } from './look.ts';
-import { NodeReader, nodesOfEndpoint, type Nodes } from './nodes.ts';
+import { NodeReader, nodesOfEndpoint, type Nodes } from '../../../app/service/scan/nodes.ts';
 import { usualPlaces } from './places.ts';
 import { reportOf, RESERVED_REQUESTS, type FindPlaces } from './report.ts';
 import { searchBelow } from './search.ts';

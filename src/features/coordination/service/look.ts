@@ -10,7 +10,7 @@ import { LEADER_NODES } from '../../../core/recipes/names.ts';
 import { readAddresses } from '../../../core/recipes/naming.ts';
 import type { Folder, Place, Recipe, RecipeNode } from '../../../core/recipes/node.ts';
 import { recognise } from '../../../core/recipes/recognise.ts';
-import type { Listed, NodeReader } from './nodes.ts';
+import type { Listed, NodeReader } from '../../../app/service/scan/nodes.ts';
 
 export interface LookWish {
   /** So many of those who have it are read, and of those who wait. */

@@ -2,9 +2,9 @@
 
 import type { Stat } from '../../../core/model/stat.ts';
 import { NAME_TABLE_FOLDERS, SEQUENCE_FOLDERS } from '../../../core/recipes/naming.ts';
-import { inNamespaces, NAMESPACE_CHILDREN_MAX } from '../../overview/service/namespaces.ts';
-import { WELL_KNOWN } from '../../overview/service/well-known.ts';
-import type { NodeReader } from './nodes.ts';
+import { inNamespaces, NAMESPACE_CHILDREN_MAX } from '../../../app/core/discovery/namespaces.ts';
+import { WELL_KNOWN } from '../../../app/core/discovery/well-known.ts';
+import type { NodeReader } from '../../../app/service/scan/nodes.ts';
 
 /** Relative to the root; nothing below the last name of one is looked at unless the first is there. */
 const OF_PRODUCTS = [

@@ -14,7 +14,7 @@ import { isDubboInterface, resolveDubboServices } from './dubbo-services.ts';
 import type { Findable } from './find.ts';
 import { findingsOf } from './findings.ts';
 import type { Found } from './look.ts';
-import type { NodeReader } from './nodes.ts';
+import type { NodeReader } from '../../../app/service/scan/nodes.ts';
 import { isServiceFolder } from './places.ts';
 
 /** Tells of sessions where their clients are; of a file nobody can. */

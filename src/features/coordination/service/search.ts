@@ -15,7 +15,7 @@ import { LiveWalk } from '../../../core/transfer/walk/live-walk.ts';
 import { findCandidates } from './candidates.ts';
 import type { Findable } from './find.ts';
 import { lookAt, type Found, type LookWish } from './look.ts';
-import type { NodeReader } from './nodes.ts';
+import type { NodeReader } from '../../../app/service/scan/nodes.ts';
 import { isEmptyFolder } from './places.ts';
 
 /** More are not kept. */

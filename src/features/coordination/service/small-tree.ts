@@ -4,7 +4,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
 import { mapPooled } from '../../../core/tasks/pool.ts';
 import { findCandidates } from './candidates.ts';
-import type { NodeReader } from './nodes.ts';
+import type { NodeReader } from '../../../app/service/scan/nodes.ts';
 
 const MAX_CONCURRENCY = 16;
 

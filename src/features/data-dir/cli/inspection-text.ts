@@ -2,7 +2,7 @@
 
 import type { Inspection, LogSpan, SkippedFile } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
-import { FILE_PROBLEMS, REMEDIES, SKIP_REASONS, VERDICT_ASSUMPTION } from '../core/file-problems.ts';
+import { FILE_PROBLEMS, REMEDIES, SKIP_REASONS, VERDICT_ASSUMPTION } from '../contract/file-problems.ts';
 import { SUSPECT_LOG_TEXTS, type SuspectLog } from '../core/suspect-logs.ts';
 import { visible } from '../../../core/model/visible-text.ts';
 import { formatId } from '../../../core/model/zxid.ts';

@@ -11,7 +11,7 @@ import { MINUTE } from '../core/units.ts';
 import { askAll, nothingKept, type Kept } from '../../../app/service/cluster/cluster-round.ts';
 import { isConnected, type MonitorTarget } from '../service/target.ts';
 import type { AskServer } from '../../../app/service/ports.ts';
-import type { Asking } from '../../sessions/service/asking.ts';
+import type { Asking } from '../../../app/service/server-queries/asking.ts';
 import { createCancel } from '../../../core/tasks/cancel.ts';
 import type { OneEnsemble } from '../../../app/cli/one-ensemble.ts';
 import type { MonitoringOptions } from './command.ts';

@@ -6,7 +6,7 @@
 import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.ts';
 import type { HealthEvent } from '../contract.ts';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
-import { isGone, isLeaderless, type EnsembleStatus } from './ensemble-status.ts';
+import { isGone, isLeaderless, type EnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
 import { METRIC_NAMES, rounded, type MetricName, type Sample } from './metrics.ts';
 import { SECOND } from './units.ts';
 

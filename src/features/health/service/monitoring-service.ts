@@ -15,7 +15,7 @@ import { saslLoginOf } from '../../../app/service/connections/way.ts';
 import type { HandlersOf, ServiceEvent, Tell } from '../../../app/service/context.ts';
 import type { AskServer, Ports } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
-import { askingOf, type Asking } from '../../sessions/service/asking.ts';
+import { askingOf, type Asking } from '../../../app/service/server-queries/asking.ts';
 import { MonitoredConnection } from './monitored-connection.ts';
 import { receiversOf, testReceivers } from './outbox.ts';
 import { runCheckup } from './run-checkup.ts';

@@ -12,7 +12,7 @@ import { Control } from '../../../core/transfer/control.ts';
 import { Endpoint } from '../../../core/transfer/endpoint.ts';
 import { absolutePath } from '../../../core/transfer/order.ts';
 import { findNodes } from '../../search/service/find-nodes.ts';
-import { liveGround, type Ground } from '../../search/service/ground.ts';
+import { liveGround, type Ground } from '../../../app/service/scan/ground.ts';
 import { sessionsOfMachines } from '../../search/service/machines.ts';
 import { PROBE_PREFIX } from './delivery-probe.ts';
 import { isConnected, type MonitorTarget } from './target.ts';

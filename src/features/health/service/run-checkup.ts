@@ -9,7 +9,7 @@ import { isAnswer } from '../../../core/model/errors.ts';
 import { splitAddress } from '../../../core/model/server-names.ts';
 import { judgeCheckup } from '../core/checkup/checkup.ts';
 import type { ServerDetails, TopAcls } from '../core/checkup/facts.ts';
-import { deriveEnsembleStatus } from '../core/ensemble-status.ts';
+import { deriveEnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
 import { factsOfRound } from '../core/health-facts.ts';
 import { METRIC_NAMES, valueOf } from '../core/metrics.ts';
 import type { PathResult } from '../core/rules/breaches.ts';
@@ -19,7 +19,7 @@ import { pause, unlessCancelled, withTimeout } from '../../../core/tasks/cancel.
 import { mapPooled } from '../../../core/tasks/pool.ts';
 import { parseMemberList } from '../../../app/service/cluster/parse-config.ts';
 import { listQuotas } from '../../quotas/service/quota-handlers.ts';
-import { refusedBy } from '../../sessions/service/asking.ts';
+import { refusedBy } from '../../../app/service/server-queries/asking.ts';
 import { PROBE_PREFIX } from './delivery-probe.ts';
 import { checkPathRule } from './path-rules.ts';
 import { askServing, withAdminFigures, type ServerQuestions } from './server-details.ts';

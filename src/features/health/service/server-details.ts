@@ -7,9 +7,9 @@ import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.
 import { pickFigures, type Values } from '../core/sampler.ts';
 import { SECOND } from '../core/units.ts';
 import { mapPooled } from '../../../core/tasks/pool.ts';
-import { askAdmin, askWord, refusedBy, type Asking } from '../../sessions/service/asking.ts';
-import { clientPortOf, connectionsOf } from '../../sessions/service/parse-admin.ts';
-import { hasUnreadableConsLine, parseCons, type ClientConnection } from '../../sessions/service/parse-cons.ts';
+import { askAdmin, askWord, refusedBy, type Asking } from '../../../app/service/server-queries/asking.ts';
+import { clientPortOf, connectionsOf } from '../../../app/service/server-queries/parse-admin.ts';
+import { hasUnreadableConsLine, parseCons, type ClientConnection } from '../../../app/service/server-queries/parse-cons.ts';
 
 const SERVERS_AT_ONCE_MAX = 16;
 

@@ -2,7 +2,7 @@
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import type { Asking } from '../../sessions/service/asking.ts';
+import type { Asking } from '../../../app/service/server-queries/asking.ts';
 
 /** Read anew each time: the session, the servers and the settings may change meanwhile. */
 export interface MonitorTarget {

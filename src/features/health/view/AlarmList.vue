@@ -2,7 +2,7 @@
 /** The alarms: what, since when, why it matters, what to do; and under them what is about to become one. */
 import { computed } from 'vue';
 import type { Alarm, MonitorState } from '../contract.ts';
-import { hasRecovered } from '../core/ensemble-status.ts';
+import { hasRecovered } from '../../../app/core/cluster/ensemble-status.ts';
 import type { RuleName } from '../core/rules/rules.ts';
 import { HOUR } from '../core/units.ts';
 import { wordFinding } from './monitoring-text.ts';

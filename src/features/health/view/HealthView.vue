@@ -3,7 +3,7 @@
 import { Download } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef } from 'vue';
 import { spanCsv, spanJson } from '../core/exports/span-files.ts';
-import { hasRecovered } from '../core/ensemble-status.ts';
+import { hasRecovered } from '../../../app/core/cluster/ensemble-status.ts';
 import { findingOf } from '../core/rules/breaches.ts';
 import { parseRules } from '../core/rules/rules-file.ts';
 import { AVAILABILITY_RULES } from '../core/rules/rules.ts';

@@ -11,7 +11,7 @@ import {
   rateTone,
   type EnsembleStatus,
   type ServerState,
-} from '../core/ensemble-status.ts';
+} from '../../../app/core/cluster/ensemble-status.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useClusterStore } from '../../../app/view/stores/cluster.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
@@ -21,7 +21,7 @@ import { useMonitoringStore } from './store.ts';
 
 export type { EnsembleHealth, Verdict } from '../../../core/model/ensemble-health.ts';
 
-export type { ServerState } from '../core/ensemble-status.ts';
+export type { ServerState } from '../../../app/core/cluster/ensemble-status.ts';
 
 export interface HealthView extends EnsembleStatus {
   /** The firing alarms, without those whose servers have already recovered. */

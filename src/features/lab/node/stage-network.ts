@@ -11,7 +11,7 @@ import type { ForwardedPort, Route, StageNetwork, StagePort } from '../service/s
 import { LOOPBACK } from '../../local-ensemble/node/layout.ts';
 import { listenExclusively } from '../../../platform/network/listen-exclusively.ts';
 import { faultyPipe } from './faulty-pipe.ts';
-import { socksReply, socksRequest } from './socks.ts';
+import { socksReply, socksRequest } from '../../../platform/network/socks.ts';
 
 export class NodeStageNetwork implements StageNetwork {
   readonly #servers = new Set<Server>();

@@ -14,7 +14,7 @@ import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { installNodeText } from '../../../platform/runtime/node-text.ts';
 import { fileExportInput } from '../../../platform/transfer/export-input.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
-import { nodesOfEndpoint } from '../../coordination/service/nodes.ts';
+import { nodesOfEndpoint } from '../../../app/service/scan/nodes.ts';
 import { ensembleForLenses, fileForLenses, pastForLenses } from '../service/lens-source.ts';
 import { loadLenses } from '../service/shelf.ts';
 import { fileSource } from '../../../app/service/sources/file-source.ts';

@@ -6,8 +6,8 @@ import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { PastTree } from '../../data-dir/core/past-tree.ts';
 import { pause } from '../../../core/tasks/cancel.ts';
-import { nodesOfSource, toLensReads, type Nodes } from '../../coordination/service/nodes.ts';
-import type { Asking } from '../../sessions/service/asking.ts';
+import { nodesOfSource, toLensReads, type Nodes } from '../../../app/service/scan/nodes.ts';
+import type { Asking } from '../../../app/service/server-queries/asking.ts';
 import { findSessions } from '../../sessions/service/find-sessions.ts';
 import type { Source } from '../../../app/service/sources/source.ts';
 

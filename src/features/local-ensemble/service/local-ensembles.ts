@@ -8,7 +8,7 @@ import { Emitter, type Event } from '../../../core/base/emitter.ts';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import type { ApacheFound, EngineName, Lab, LabFiles, LabOptions } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { Notices } from '../../../app/service/app/notices.ts';
+import type { Notices } from '../../../app/service/shell/notices.ts';
 import type { Caller, Tell } from '../../../app/service/context.ts';
 import type { AskServer, Ports } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';

@@ -3,8 +3,8 @@
 import * as v from 'valibot';
 import { LAB_ENGINES } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { openDocument, type StoredDocument } from '../../../app/service/app/documents.ts';
-import type { Notices } from '../../../app/service/app/notices.ts';
+import { openDocument, type StoredDocument } from '../../../app/service/shell/documents.ts';
+import type { Notices } from '../../../app/service/shell/notices.ts';
 import type { LocalServerStart, Ports } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 import { localConnectString } from './first-write.ts';

@@ -14,8 +14,8 @@ import { recognise } from '../../../core/recipes/recognise.ts';
 import { whoOf } from '../../../core/recipes/who.ts';
 import { NameList } from '../../../core/transfer/walk/name-list.ts';
 import type { Source } from '../../../app/service/sources/source.ts';
-import { inNamespaces } from './namespaces.ts';
-import { PRODUCTS, WELL_KNOWN } from './well-known.ts';
+import { inNamespaces } from '../../../app/core/discovery/namespaces.ts';
+import { PRODUCTS, WELL_KNOWN } from '../../../app/core/discovery/well-known.ts';
 
 /** Of an ensemble that has everything; a usual one takes a third of it. */
 const READS_MAX = 52;

@@ -9,7 +9,7 @@ import { absolutePath } from '../../../core/transfer/order.ts';
 import { isLeft, type LeftHead } from '../../../core/transfer/source.ts';
 import { UNPACKED_AMONG_MANY_BYTES_MAX } from '../../../core/values/open-value.ts';
 import { valueText } from '../../../core/values/value-text.ts';
-import { noteUnreadable, visitAll, type Walking } from './ground.ts';
+import { noteUnreadable, visitAll, type Walking } from '../../../app/service/scan/ground.ts';
 
 /** Characters of each part of an excerpt. */
 const EXCERPT_MAX = 160;

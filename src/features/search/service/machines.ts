@@ -7,7 +7,7 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { ipMatches } from '../../../core/model/ip-address.ts';
 import { splitAddress } from '../../../core/model/server-names.ts';
 import { askClients } from '../../sessions/service/ask-clients.ts';
-import type { Asking } from '../../sessions/service/asking.ts';
+import type { Asking } from '../../../app/service/server-queries/asking.ts';
 import { connectionsBySession } from '../../sessions/service/find-sessions.ts';
 
 /**

@@ -4,7 +4,7 @@ import { encodeUtf8 } from '../../../core/base/text.ts';
 import type { Bulk, SpaceReport, Subtree, WalkCounts } from '../contract.ts';
 import { nodeName, parentPath } from '../../../core/model/zpath.ts';
 import { isLeft } from '../../../core/transfer/source.ts';
-import { noteUnreadable, visitAll, type Walking } from './ground.ts';
+import { noteUnreadable, visitAll, type Walking } from '../../../app/service/scan/ground.ts';
 
 /** By bytes, and as many by nodes. */
 const SUBTREES_MAX = 1_000;

@@ -12,7 +12,7 @@ import { mapPooled } from '../../../core/tasks/pool.ts';
 import type { Endpoint } from '../../../core/transfer/endpoint.ts';
 import { isSystemPath } from '../../../core/transfer/rules.ts';
 import { NodeReader } from '../../../core/transfer/walk/node-reader.ts';
-import { noteUnreadable, type Walking } from './ground.ts';
+import { noteUnreadable, type Walking } from '../../../app/service/scan/ground.ts';
 import { addChild, measured, measureSpace, SpaceTally, type Measured } from './measure-space.ts';
 
 export const SAMPLE_NODES_MAX = 10_000;

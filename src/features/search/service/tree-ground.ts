@@ -8,7 +8,7 @@ import type { PastTree } from '../../data-dir/core/past-tree.ts';
 import { relativePath } from '../../../core/transfer/order.ts';
 import type { TransferTools } from '../../../core/transfer/ports.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
-import type { Ground } from './ground.ts';
+import type { Ground } from '../../../app/service/scan/ground.ts';
 
 const BATCH_NODES = 512;
 

@@ -14,9 +14,9 @@ import { parseConfig } from '../../../app/service/cluster/parse-config.ts';
 import { numberOf, parseMntr, parseSrvr, type SrvrReport } from '../../../app/service/cluster/parse-srvr.ts';
 import { matchByServerId, needsServerId, parseServerId } from '../../../app/service/cluster/server-ids.ts';
 import { SERVER_TIMEOUT_MS } from '../../../app/service/cluster/server-round.ts';
-import { askAdmin, askWord, refusedBy, type Asking } from './asking.ts';
+import { askAdmin, askWord, refusedBy, type Asking } from '../../../app/service/server-queries/asking.ts';
 import { listConnections, NO_CONNECTION_LIST, type ConnectionList } from './list-connections.ts';
-import { ephemeralsOf } from './parse-admin.ts';
+import { ephemeralsOf } from '../../../app/service/server-queries/parse-admin.ts';
 import { parseDump, type SessionDump } from './parse-dump.ts';
 import { parseWatchSummary } from './parse-watches.ts';
 

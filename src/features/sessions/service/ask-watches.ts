@@ -5,8 +5,8 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import { askAdmin, askWord, type Asking } from './asking.ts';
-import { watchesByPathOf, watchesBySessionOf } from './parse-admin.ts';
+import { askAdmin, askWord, type Asking } from '../../../app/service/server-queries/asking.ts';
+import { watchesByPathOf, watchesBySessionOf } from '../../../app/service/server-queries/parse-admin.ts';
 import { isWatchList, parseWatchesByPath, parseWatchesBySession } from './parse-watches.ts';
 
 export interface WatchList<T> {

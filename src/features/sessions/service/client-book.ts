@@ -12,7 +12,7 @@ import { KeeperError, ZooError } from '../../../core/model/errors.ts';
 import { mapPooled } from '../../../core/tasks/pool.ts';
 import { askClients, readDump, type ClientsRound } from './ask-clients.ts';
 import { watchersOf, watchesBySession } from './ask-watches.ts';
-import type { Asking } from './asking.ts';
+import type { Asking } from '../../../app/service/server-queries/asking.ts';
 import { connectionsBySession } from './find-sessions.ts';
 import { readOwners } from './known-by-nodes.ts';
 import type { RememberedSessions } from './remembered.ts';

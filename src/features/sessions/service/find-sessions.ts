@@ -7,8 +7,8 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ConnectionListGap } from '../contract.ts';
 import { askClients, type ClientsRound } from './ask-clients.ts';
-import type { Asking } from './asking.ts';
-import type { ClientConnection } from './parse-cons.ts';
+import type { Asking } from '../../../app/service/server-queries/asking.ts';
+import type { ClientConnection } from '../../../app/service/server-queries/parse-cons.ts';
 import { settingFor } from './setting.ts';
 
 export interface SessionPlace {

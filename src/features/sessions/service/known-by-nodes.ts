@@ -9,8 +9,8 @@ import type { ZooKeeper } from '../../../core/client/api.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
 import { mapPooled } from '../../../core/tasks/pool.ts';
-import { inNamespaces, NAMESPACE_CHILDREN_MAX } from '../../overview/service/namespaces.ts';
-import { HBASE_ROOTS, KAFKA_ROOTS, PRODUCTS, WELL_KNOWN } from '../../overview/service/well-known.ts';
+import { inNamespaces, NAMESPACE_CHILDREN_MAX } from '../../../app/core/discovery/namespaces.ts';
+import { HBASE_ROOTS, KAFKA_ROOTS, PRODUCTS, WELL_KNOWN } from '../../../app/core/discovery/well-known.ts';
 import { sayingOf, type Saying } from './who-of.ts';
 
 const READS_MAX = 300;

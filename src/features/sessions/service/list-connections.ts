@@ -4,9 +4,9 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ConnectionListGap, SessionsServer } from '../contract.ts';
 import type { SrvrReport } from '../../../app/service/cluster/parse-srvr.ts';
-import { askAdmin, askWord, type Asking } from './asking.ts';
-import { connectionsOf } from './parse-admin.ts';
-import { hasUnreadableConsLine, parseCons, type ClientConnection } from './parse-cons.ts';
+import { askAdmin, askWord, type Asking } from '../../../app/service/server-queries/asking.ts';
+import { connectionsOf } from '../../../app/service/server-queries/parse-admin.ts';
+import { hasUnreadableConsLine, parseCons, type ClientConnection } from '../../../app/service/server-queries/parse-cons.ts';
 
 export interface ConnectionList {
   readonly toldBy: SessionsServer['toldBy'];

@@ -3,7 +3,7 @@
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
 import type { AskServer, Ports } from '../../../app/service/ports.ts';
-import { askingOf } from './asking.ts';
+import { askingOf } from '../../../app/service/server-queries/asking.ts';
 import { ClientBook } from './client-book.ts';
 import { RememberedSessions } from './remembered.ts';
 

@@ -4,7 +4,7 @@ import { encodeUtf8 } from '../../../../src/core/base/text.ts';
 import { ErrorCode } from '../../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../../src/core/model/errors.ts';
 import { nodeName, parentPath } from '../../../../src/core/model/zpath.ts';
-import type { Nodes } from '../../../../src/features/coordination/service/nodes.ts';
+import type { Nodes } from '../../../../src/app/service/scan/nodes.ts';
 import { NameList } from '../../../../src/core/transfer/walk/name-list.ts';
 import { statOf } from '../../recipes/nodes.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
 import { sessionsTable, sessionText } from '../../../../src/features/sessions/cli/text.ts';
 import { sayingOf, whoOf } from '../../../../src/features/sessions/service/who-of.ts';
-import { parseCons } from '../../../../src/features/sessions/service/parse-cons.ts';
+import { parseCons } from '../../../../src/app/service/server-queries/parse-cons.ts';
 import { createHarness, text, type Harness } from '../harness.ts';
 import { answerOf } from './answers.ts';
 

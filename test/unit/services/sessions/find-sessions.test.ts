@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ServerAddress } from '../../../../src/core/client/transport.ts';
 import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
-import { parseCons } from '../../../../src/features/sessions/service/parse-cons.ts';
+import { parseCons } from '../../../../src/app/service/server-queries/parse-cons.ts';
 import { findSessions } from '../../../../src/features/sessions/service/find-sessions.ts';
 import { fakeClock } from '../fake-clock.ts';
 import { answerOf } from './answers.ts';

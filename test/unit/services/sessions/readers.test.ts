@@ -7,8 +7,8 @@ import {
   parseAdmin,
   watchesByPathOf,
   watchesBySessionOf,
-} from '../../../../src/features/sessions/service/parse-admin.ts';
-import { parseCons } from '../../../../src/features/sessions/service/parse-cons.ts';
+} from '../../../../src/app/service/server-queries/parse-admin.ts';
+import { parseCons } from '../../../../src/app/service/server-queries/parse-cons.ts';
 import { parseDump } from '../../../../src/features/sessions/service/parse-dump.ts';
 import {
   parseWatchesByPath,

@@ -2,7 +2,7 @@
 /** The servers of the connect string, each asked for itself: who leads, who lags, who does not answer and why. */
 import { RefreshCw, ServerOff } from '@lucide/vue';
 import { computed } from 'vue';
-import { isLeaderless } from '../../../../features/health/core/ensemble-status.ts';
+import { isLeaderless } from '../../../core/cluster/ensemble-status.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';

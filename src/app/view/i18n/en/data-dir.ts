@@ -6,7 +6,7 @@ import {
   SKIP_REASONS,
   VERDICT_ASSUMPTION,
   type FileProblemReason,
-} from '../../../../features/data-dir/core/file-problems.ts';
+} from '../../../../features/data-dir/contract/file-problems.ts';
 import { SUSPECT_LOG_TEXTS } from '../../../../features/data-dir/core/suspect-logs.ts';
 
 const problems = Object.fromEntries(

@@ -1,7 +1,7 @@
 /** The verdict of `chkzk`: whether the servers have one leader, and are close to its zxid and znode count. */
 
 import { counterOf } from '../../../../core/model/zxid.ts';
-import { compareNodeCounts, type NodeCountReading } from '../../../health/core/rules/divergence.ts';
+import { compareNodeCounts, type NodeCountReading } from '../../../../app/core/cluster/divergence.ts';
 import type { SrvrReport } from '../../../../app/service/cluster/parse-srvr.ts';
 
 /** It has only `server` if that server did not reply, or does not serve. */

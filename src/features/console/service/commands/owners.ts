@@ -5,7 +5,7 @@ import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { KeeperError } from '../../../../core/model/errors.ts';
 import { formatId, parseId } from '../../../../core/model/zxid.ts';
 import { isLeft } from '../../../../core/transfer/source.ts';
-import { noteUnreadable, visitAll } from '../../../search/service/ground.ts';
+import { noteUnreadable, visitAll } from '../../../../app/service/scan/ground.ts';
 import { findSessions } from '../../../sessions/service/find-sessions.ts';
 import { refusal } from '../console-error.ts';
 import { pathPart } from '../formats.ts';

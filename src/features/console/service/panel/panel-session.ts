@@ -4,7 +4,7 @@ import { parseConnectString } from '../../../../core/client/connect-string.ts';
 import { formatAddress } from '../../../../core/model/server-names.ts';
 import type { OpenConnection } from '../../../../app/service/connections/open-connection.ts';
 import type { AskServer, Ports } from '../../../../app/service/ports.ts';
-import { askingOf } from '../../../sessions/service/asking.ts';
+import { askingOf } from '../../../../app/service/server-queries/asking.ts';
 import { endpointSourceOf, type SessionParts } from '../../../../app/service/jobs/job-sessions.ts';
 import { refusal } from '../console-error.ts';
 import { areServersOf, ownSource } from '../own-source.ts';

@@ -1,7 +1,7 @@
 /** What the checks of a data directory share. */
 
 import type { FileProblem } from '../../contract.ts';
-import { FILE_PROBLEMS, type FileProblemReason } from '../file-problems.ts';
+import { FILE_PROBLEMS, type FileProblemReason } from '../../contract/file-problems.ts';
 import type { DataDir } from '../data-dir.ts';
 import type { PastTree } from '../past-tree.ts';
 import type { ReadWatch } from '../ports.ts';

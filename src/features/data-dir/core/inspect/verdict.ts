@@ -2,7 +2,7 @@
 
 import type { Inspection } from '../../contract.ts';
 import { allowsDestructiveAdvice, type Confidence } from '../../../../core/model/confidence.ts';
-import type { FileProblemReason } from '../file-problems.ts';
+import type { FileProblemReason } from '../../contract/file-problems.ts';
 import type { CheckContext, CheckedProblem } from './problem.ts';
 
 /** The data itself is damaged or missing. Other problems are solved by a setting, or by moving or editing a file. */

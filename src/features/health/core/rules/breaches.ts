@@ -3,11 +3,11 @@
 import type { ClusterStatus, ServerStatus } from '../../../../app/contract/cluster.ts';
 import type { HealthFinding } from '../../contract.ts';
 import { formatId } from '../../../../core/model/zxid.ts';
-import { isLeaderless } from '../ensemble-status.ts';
+import { isLeaderless } from '../../../../app/core/cluster/ensemble-status.ts';
 import { METRICS, valueOf, type Sample } from '../metrics.ts';
 import type { Reading } from '../sampler.ts';
 import type { FindingCode } from '../messages/wording.ts';
-import { compareNodeCounts } from './divergence.ts';
+import { compareNodeCounts } from '../../../../app/core/cluster/divergence.ts';
 import {
   RULE_NAMES,
   RULES,
