@@ -3,8 +3,8 @@
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
-import { kindOfOwner } from '../../data-dir/core/life.ts';
-import type { PastTree } from '../../data-dir/core/past-tree.ts';
+import { kindOfOwner } from '../core/life.ts';
+import type { PastTree } from '../core/past-tree.ts';
 import { relativePath } from '../../../core/transfer/order.ts';
 import type { TransferTools } from '../../../core/transfer/ports.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';

@@ -19,7 +19,7 @@ import { fileGround, liveGround, type Ground, type Walking } from '../../../app/
 import { sessionsOfMachines } from '../service/machines.ts';
 import { measureSpace } from '../service/measure-space.ts';
 import { sampleSpace } from '../service/sample-space.ts';
-import { treeGround } from '../service/tree-ground.ts';
+import { treeGround } from '../../data-dir/service/tree-ground.ts';
 import type { Asking } from '../../../app/service/server-queries/asking.ts';
 import { Control } from '../../../core/transfer/control.ts';
 import { JUTE_MAX_BUFFER_DEFAULT } from '../../../core/wire/framing.ts';

@@ -20,7 +20,7 @@ import { fileGround, liveGround, type Ground, type Walking } from '../../../app/
 import { sessionsOfMachines } from './machines.ts';
 import { measureSpace } from './measure-space.ts';
 import { sampleSpace } from './sample-space.ts';
-import { treeGround } from './tree-ground.ts';
+import { treeGround } from '../../data-dir/service/tree-ground.ts';
 
 export const WALKS_MAX = 4;
 const PROGRESS_INTERVAL_MS = 150;
