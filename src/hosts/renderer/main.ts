@@ -2,6 +2,7 @@
 
 import { openLink } from '../../app/view/api/open-link.ts';
 import { startView } from '../../app/view/start-view.ts';
+import './features.ts';
 
 const element = document.querySelector('#app');
 if (element !== null) {

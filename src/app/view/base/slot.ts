@@ -1,0 +1,35 @@
+/** A slot is an extension point for components. `<SlotOutlet :of="slot" :props="{ … }" />` renders them. */
+
+import type { Component } from 'vue';
+import { defineExtensionPoint } from './extension-point.ts';
+
+/** Resolves to `never` unless the component declares all of `Props` and requires nothing else. */
+export type Accepting<Candidate, Props> = Candidate extends new () => { $props: infer Declared }
+  ? [Props, keyof Props] extends [Declared, keyof Declared]
+    ? Candidate
+    : never
+  : Candidate;
+
+export interface SlotOptions<Props> {
+  /** Components with a lower order come first. The default is 0. */
+  readonly order?: number;
+  /** The component is rendered only while this returns true. A lazy component is not loaded before that. */
+  readonly when?: (props: Props) => boolean;
+}
+
+export interface Slot<Props> {
+  add<Candidate extends Component>(
+    component: Candidate & Accepting<Candidate, Props>,
+    options?: SlotOptions<Props>,
+  ): void;
+  /** The components to render for these props, in order. */
+  select(props: Props): readonly { readonly key: number; readonly component: Component }[];
+}
+
+export function defineSlot<Props extends object = Record<never, never>>(): Slot<Props> {
+  const entries = defineExtensionPoint<SlotOptions<Props> & { readonly key: number; readonly component: Component }>();
+  return {
+    add: (component, options = {}) => entries.add({ ...options, key: entries.items.length, component }, options.order),
+    select: (props) => entries.items.filter(({ when }) => when?.(props) ?? true),
+  };
+}

@@ -1,0 +1,10 @@
+<script setup lang="ts" generic="Props extends object">
+/** Renders the components that features added to a slot. It has no element, so the parent's scoped styles need `:deep`. */
+import type { Slot } from '../../base/slot.ts';
+
+defineProps<{ of: Slot<Props>; props: NoInfer<Props> }>();
+</script>
+
+<template>
+  <component :is="component" v-for="{ key, component } in of.select(props)" :key="key" v-bind="props" />
+</template>

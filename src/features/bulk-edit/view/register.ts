@@ -1,0 +1,3 @@
+/** Adds the bulk-edit feature to the UI. */
+
+export {};

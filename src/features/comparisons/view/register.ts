@@ -1,0 +1,3 @@
+/** Adds the comparisons feature to the UI. */
+
+export {};

@@ -1,0 +1,3 @@
+/** Adds the configuration feature to the UI. */
+
+export {};

@@ -1,0 +1,3 @@
+/** Adds the console feature to the UI. */
+
+export {};

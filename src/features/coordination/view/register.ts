@@ -1,0 +1,3 @@
+/** Adds the coordination feature to the UI. */
+
+export {};

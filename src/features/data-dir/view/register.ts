@@ -1,0 +1,3 @@
+/** Adds the data-dir feature to the UI. */
+
+export {};

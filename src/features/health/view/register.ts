@@ -1,0 +1,3 @@
+/** Adds the health feature to the UI. */
+
+export {};

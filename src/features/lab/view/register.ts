@@ -1,0 +1,3 @@
+/** Adds the lab feature to the UI. */
+
+export {};

@@ -1,0 +1,3 @@
+/** Adds the lenses feature to the UI. */
+
+export {};

@@ -1,0 +1,3 @@
+/** Adds the local-ensemble feature to the UI. */
+
+export {};

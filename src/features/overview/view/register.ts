@@ -1,0 +1,3 @@
+/** Adds the overview feature to the UI. */
+
+export {};

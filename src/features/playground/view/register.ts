@@ -1,0 +1,3 @@
+/** Adds the playground feature to the UI. */
+
+export {};

@@ -1,0 +1,3 @@
+/** Adds the quotas feature to the UI. */
+
+export {};

@@ -1,0 +1,3 @@
+/** Adds the search feature to the UI. */
+
+export {};

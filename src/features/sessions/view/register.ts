@@ -1,0 +1,3 @@
+/** Adds the sessions feature to the UI. */
+
+export {};

@@ -1,0 +1,3 @@
+/** Adds the transfer feature to the UI. */
+
+export {};
