@@ -1,7 +1,7 @@
 /** One change to many nodes. */
 
-import type * as en from '../en/many.ts';
-import type { Same } from '../same.ts';
+import type * as en from './en.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
 
 export const many: Same<typeof en.many> = {
   changeValues: '修改值…',

@@ -1,7 +1,7 @@
 /** Protocols and locks side by side. */
 
-import type * as en from '../en/comparisons.ts';
-import type { Same } from '../same.ts';
+import type * as en from './en.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
 
 export const comparisons: Same<typeof en.comparisons> = {
   subject: '对比内容',

@@ -1,7 +1,7 @@
 /** The settings below a node. */
 
-import type { configuration as en } from '../en/configuration.ts';
-import type { Same } from '../same.ts';
+import type { configuration as en } from './en.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
 
 export const configuration: Same<typeof en> = {
   title: {

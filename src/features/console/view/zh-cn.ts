@@ -1,7 +1,7 @@
 /** The console's panel. */
 
-import type * as en from '../en/console.ts';
-import type { Same } from '../same.ts';
+import type * as en from './en.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
 
 export const consolePanel: Same<typeof en.consolePanel> = {
   welcome: '支持 zkCli 和 zk_shell 的命令，使用独立会话。按 Tab 补全。试试',

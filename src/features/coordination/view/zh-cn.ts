@@ -1,7 +1,7 @@
 /** Locks, elections and services, and what is odd about them. */
 
-import type { Same } from '../same.ts';
-import type { finding as enFinding, locks as enLocks, services as enServices } from '../en/coordination.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
+import type { finding as enFinding, locks as enLocks, services as enServices } from './en.ts';
 
 export const locks: Same<typeof enLocks> = {
   title: {

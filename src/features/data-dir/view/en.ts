@@ -6,8 +6,8 @@ import {
   SKIP_REASONS,
   VERDICT_ASSUMPTION,
   type FileProblemReason,
-} from '../../../../features/data-dir/contract/file-problems.ts';
-import { SUSPECT_LOG_TEXTS } from '../../../../features/data-dir/core/suspect-logs.ts';
+} from '../contract/file-problems.ts';
+import { SUSPECT_LOG_TEXTS } from '../core/suspect-logs.ts';
 
 const problems = Object.fromEntries(
   Object.entries(FILE_PROBLEMS).map(([reason, { text }]) => [reason, text]),

@@ -1,7 +1,7 @@
 /** Opened data directories: the line of time, changes, the life of a node, putting back, the health of the files. */
 
-import type { dataDir as en } from '../en/data-dir.ts';
-import type { Same } from '../same.ts';
+import type { dataDir as en } from './en.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
 
 export const dataDir: Same<typeof en> = {
   title: '{span} 内有 {n} 个事务',

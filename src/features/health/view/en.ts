@@ -1,11 +1,11 @@
 /** The Health view. What the command line says as well comes from src/monitoring/words. */
 
-import { FINDINGS } from '../../../../features/health/core/messages/findings.ts';
-import { KEEPER_FINDINGS } from '../../../../features/health/core/messages/keeper-findings.ts';
-import { METRIC_WORDS } from '../../../../features/health/core/messages/metrics.ts';
-import { POINTS, REASONS } from '../../../../features/health/core/messages/points.ts';
-import { PROBLEMS } from '../../../../features/health/core/messages/problems.ts';
-import { HEADINGS } from '../../../../features/health/core/messages/wording.ts';
+import { FINDINGS } from '../core/messages/findings.ts';
+import { KEEPER_FINDINGS } from '../core/messages/keeper-findings.ts';
+import { METRIC_WORDS } from '../core/messages/metrics.ts';
+import { POINTS, REASONS } from '../core/messages/points.ts';
+import { PROBLEMS } from '../core/messages/problems.ts';
+import { HEADINGS } from '../core/messages/wording.ts';
 
 export const monitoring = {
   findings: FINDINGS,

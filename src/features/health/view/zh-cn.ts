@@ -1,8 +1,8 @@
 /** The Health view. */
 
-import type { monitoring as en } from '../en/monitoring.ts';
-import type { Same } from '../same.ts';
-import { findings, keeperFindings } from './monitoring-findings.ts';
+import type { monitoring as en } from './en.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
+import { findings, keeperFindings } from './messages/findings-zh-cn.ts';
 
 export const monitoring: Same<typeof en> = {
   findings,

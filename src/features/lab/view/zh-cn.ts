@@ -1,7 +1,7 @@
 /** The lab's view. The sentences of the lanes and the walkthroughs are in src/lab. */
 
-import type { Same } from '../same.ts';
-import type { stage as en } from '../en/stage.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
+import type { stage as en } from './en.ts';
 
 export const stage: Same<typeof en> = {
   title: '在这个集群上学习 ZooKeeper 的原理',

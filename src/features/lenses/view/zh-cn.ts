@@ -1,7 +1,7 @@
 /** The frame around lenses. What a lens says of its product stands in its own folder. */
 
-import type * as en from '../en/lens.ts';
-import type { Same } from '../same.ts';
+import type * as en from './en.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
 
 export const lens: Same<typeof en.lens> = {
   looksLike: '疑似 {name}',

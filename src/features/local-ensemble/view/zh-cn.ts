@@ -1,7 +1,7 @@
 /** Local servers and ensembles, on the start page and in the cluster panel. */
 
-import type { Same } from '../same.ts';
-import type { lab as en } from '../en/lab.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
+import type { lab as en } from './en.ts';
 
 export const lab: Same<typeof en> = {
   title: '本地服务器',

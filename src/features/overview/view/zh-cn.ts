@@ -1,7 +1,7 @@
 /** The overview of a connection, and the list of its views. */
 
-import type { Same } from '../same.ts';
-import type { overview as en } from '../en/overview.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
+import type { overview as en } from './en.ts';
 
 export const overview: Same<typeof en> = {
   views: '视图',

@@ -1,7 +1,7 @@
 /** Locks and their like, tried out by two clients on a local ensemble. */
 
-import type { practice as en } from '../en/practice.ts';
-import type { Same } from '../same.ts';
+import type { practice as en } from './en.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
 
 export const practice: Same<typeof en> = {
   label: '试用锁、选举、队列、计数器和服务',

@@ -1,7 +1,7 @@
 /** Search, its filter, and what all walks through the tree say. */
 
-import type * as en from '../en/search.ts';
-import type { Same } from '../same.ts';
+import type * as en from './en.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
 
 export const search: Same<typeof en.search> = {
   field: '筛选条件',

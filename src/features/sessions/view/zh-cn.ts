@@ -1,7 +1,7 @@
 /** The clients of an ensemble. */
 
-import type { Same } from '../same.ts';
-import type { sessions as en } from '../en/sessions.ts';
+import type { Same } from '../../../app/view/i18n/same.ts';
+import type { sessions as en } from './en.ts';
 
 export const sessions: Same<typeof en> = {
   asking: '正在询问服务器',

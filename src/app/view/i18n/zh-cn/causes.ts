@@ -2,7 +2,7 @@
 
 import type { Causes } from '../same.ts';
 import { accessCauses } from './access-causes.ts';
-import { labCauses } from './lab-causes.ts';
+import { labCauses } from '../../../../features/lab/view/messages/causes-zh-cn.ts';
 
 /** Sockets, names, and what becomes of a session. */
 const connection: Causes = {

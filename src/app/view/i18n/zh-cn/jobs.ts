@@ -1,7 +1,7 @@
 /** 对大量节点的操作：导出、导入、复制、移动、ACL、比较；任务页面。 */
 
 import type { Same } from '../same.ts';
-import type { transfer as enTransfer } from '../en/transfer.ts';
+import type { transfer as enTransfer } from '../en/jobs.ts';
 
 export const transfer: Same<typeof enTransfer> = {
   page: '任务与历史',

@@ -1,8 +1,8 @@
 /** The findings of alarms and of the check-up. */
 
-import type { FINDINGS } from '../../../../features/health/core/messages/findings.ts';
-import type { KEEPER_FINDINGS } from '../../../../features/health/core/messages/keeper-findings.ts';
-import type { Same } from '../same.ts';
+import type { FINDINGS } from '../../core/messages/findings.ts';
+import type { KEEPER_FINDINGS } from '../../core/messages/keeper-findings.ts';
+import type { Same } from '../../../../app/view/i18n/same.ts';
 
 export const findings: Same<typeof FINDINGS> = {
   unreachable: {

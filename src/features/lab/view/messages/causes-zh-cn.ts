@@ -1,6 +1,6 @@
 /** Why a script of the lab is refused, a step fails, or a file of events does not open. Of those that fit, the first counts. */
 
-import type { Causes } from '../same.ts';
+import type { Causes } from '../../../../app/view/i18n/same.ts';
 
 const script: Causes = {
   'line {n}: “{text}”: {cause}': '第 {n} 行：“{text}”：{cause}',

@@ -1,7 +1,7 @@
 /** What fills the tree, and the quotas on it. */
 
-import type * as en from '../en/space.ts';
-import type { Same } from '../same.ts';
+import type * as en from './space-en.ts';
+import type { Same } from '../../../../app/view/i18n/same.ts';
 
 export const space: Same<typeof en.space> = {
   question: '空间被什么占用？',
