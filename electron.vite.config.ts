@@ -97,12 +97,12 @@ function compileAhead(file: string): void {
 const quickStarts: Plugin = {
   name: 'quick-starts',
   async closeBundle() {
-    await buildOneFile('sh.cjs', 'src/features/console/cli/main.ts', true);
+    await buildOneFile('sh.cjs', 'src/hosts/cli/sh/main.ts', true);
     await buildOneFile('app.cjs', 'src/hosts/cli/main.ts', false);
     await buildOneFile('server.cjs', 'src/hosts/server/main.ts', 'locals');
     for (const name of ['app.cjs', 'server.cjs']) compileAhead(at(`out/main/${name}`));
     await buildOneFile('app-start.cjs', 'src/hosts/cli/cached-start.ts', true);
-    await buildOneFile('sh-start.cjs', 'src/features/console/cli/cached-start.ts', true);
+    await buildOneFile('sh-start.cjs', 'src/hosts/cli/sh/cached-start.ts', true);
   },
 };
 

@@ -8,7 +8,7 @@ import { connectProblem, readConnectString } from '../../core/model/connect-stri
 import { pathProblem } from '../../core/model/zpath.ts';
 import { POLICIES, type Policy } from '../../core/transfer/api.ts';
 import { linesOf } from '../node/password-file.ts';
-import { namesFiles } from '../../features/data-dir/cli/words.ts';
+import { namesFiles } from './server-files/words.ts';
 import { SAVED, type AuthText, type FileText, type LiveText, type SideText } from '../../features/transfer/cli/typed-command.ts';
 
 const REQUEST_BYTES_MAX = 0x7fff_ffff;

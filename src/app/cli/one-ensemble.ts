@@ -31,7 +31,7 @@ import { passwordsOf, type Environment } from './access/passwords.ts';
 import { openedAt } from './access/saved-passwords.ts';
 import { tellWaiting } from './access/waiting.ts';
 import type { FilesParts } from '../../features/data-dir/cli/open-files.ts';
-import { isFiles } from '../../features/data-dir/cli/words.ts';
+import { isFiles } from './server-files/words.ts';
 import type { Terminal } from './terminal.ts';
 import { ensembleSource, type EnsembleOptions } from './ensemble.ts';
 import { terminalAsker } from './way-questions.ts';

@@ -3,7 +3,7 @@
 import { clearRunAsNode } from '../../platform/processes/run-as-node.ts';
 import { watchStandardOutput } from '../node/standard-output.ts';
 import { maskArgumentsOn } from './mask-arguments.ts';
-import { protectStandardOutput } from '../../hosts/cli/windows-pipes.ts';
+import { protectStandardOutput } from './windows-pipes.ts';
 
 /** @param run gets the arguments, and gives the exit code; what it throws ends the process as any bug does */
 export function runProcess(run: (argv: readonly string[]) => Promise<number>): void {

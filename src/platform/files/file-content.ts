@@ -2,7 +2,7 @@
 
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { constants, gunzipSync } from 'node:zlib';
-import type { FileContent } from '../core/ports.ts';
+import type { FileContent } from '../../features/data-dir/core/ports.ts';
 
 /** Enough for a gzip header with a file name, followed by the first tar header. */
 export const HEAD_BYTES = 4_096;

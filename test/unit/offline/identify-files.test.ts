@@ -12,7 +12,7 @@ import { silentLogger } from '../../../src/core/base/logger.ts';
 import { snappyStream } from '../../../src/server/log/snappy-stream.ts';
 import { appDataDisk } from '../../../src/features/data-dir/node/app-data-disk.ts';
 import { runDataDir } from '../../../src/features/data-dir/cli/run-data-dir.ts';
-import { namesFiles } from '../../../src/features/data-dir/cli/words.ts';
+import { namesFiles } from '../../../src/app/cli/server-files/words.ts';
 import { findChanges } from '../../../src/features/data-dir/core/changes.ts';
 import type { DataDir } from '../../../src/features/data-dir/core/data-dir.ts';
 import { newestTree } from '../../../src/features/data-dir/core/moments.ts';

@@ -23,7 +23,7 @@ import { openedAt } from '../access/saved-passwords.ts';
 import { jsonLine } from '../json.ts';
 import { table } from '../../../features/sessions/cli/text.ts';
 import type { Terminal } from '../terminal.ts';
-import { checkPipedInput } from '../../../hosts/cli/windows-pipes.ts';
+import { checkPipedInput } from '../windows-pipes.ts';
 import { writeOutputFile } from '../write-output-file.ts';
 import type { ConnectionsCommand, ExportTask, ImportTask } from './command.ts';
 

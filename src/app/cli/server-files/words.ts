@@ -5,7 +5,7 @@ import { isAbsolute, join } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
 import { readTime } from '../../../core/filter/read-time.ts';
 import { parseId } from '../../../core/model/zxid.ts';
-import { hasServerContent } from '../node/file-content.ts';
+import { hasServerContent } from '../../../platform/files/file-content.ts';
 import { zoneMinutes } from '../../../platform/runtime/local-time.ts';
 
 export type TypedMoment = { readonly zxid: bigint } | { readonly atMs: number };

@@ -22,7 +22,7 @@ import { Shell } from '../service/shell.ts';
 import { HISTORY_INDEX, Journal } from '../../../app/service/history/journal.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
 import type { OpenParts } from '../../../app/cli/one-ensemble.ts';
-import { checkPipedInput } from '../../../hosts/cli/windows-pipes.ts';
+import { checkPipedInput } from '../../../app/cli/windows-pipes.ts';
 import { checkArgumentEncoding, hasReplacementCharacter, REPLACEMENT_WARNING } from './argument-encoding.ts';
 import type { ShCommand } from './command.ts';
 import { editorOf } from './editor.ts';

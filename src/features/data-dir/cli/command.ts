@@ -3,7 +3,7 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { CHANGE_KINDS, type ChangeKind, type ChangeQuery } from '../contract.ts';
 import { readBytes, readPath } from '../../../app/cli/arguments.ts';
-import { readMoment, readSessionId, type TypedMoment } from './words.ts';
+import { readMoment, readSessionId, type TypedMoment } from '../../../app/cli/server-files/words.ts';
 
 export const DATA_DIR_VERBS = ['log', 'inspect'] as const;
 

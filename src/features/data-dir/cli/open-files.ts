@@ -16,7 +16,7 @@ import { appDataDisk } from '../node/app-data-disk.ts';
 import { nodesText } from '../../../app/cli/text-format.ts';
 import { formatSkippedFiles, formatSuspectLog } from './inspection-text.ts';
 import { momentText } from './report-text.ts';
-import type { TypedMoment } from './words.ts';
+import type { TypedMoment } from '../../../app/cli/server-files/words.ts';
 
 const PROGRESS_EVERY_MS = 5_000;
 

@@ -13,7 +13,7 @@ import { concatBytes, NO_BYTES } from '../../../core/base/bytes.ts';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import { CancelledError, UsageError } from '../../../core/model/errors.ts';
 import { fileFailure } from '../../../platform/files/file-failure.ts';
-import { classifyFile, classifyHead, HEAD_BYTES, toFileContent } from './file-content.ts';
+import { classifyFile, classifyHead, HEAD_BYTES, toFileContent } from '../../../platform/files/file-content.ts';
 import { isServerFile, OTHER_FILES_MAX, type FoundFile } from './find-files.ts';
 
 const FILES_MAX = 100_000;

@@ -10,7 +10,7 @@ import { nodeGzip } from '../../../platform/runtime/node-gzip.ts';
 import { nodeStorage } from '../../../platform/server/node-storage.ts';
 import { fileFailure } from '../../../platform/files/file-failure.ts';
 import { indexKeeper, sweepCache, unpackingFolder } from './cache.ts';
-import { classifyFile, hasServerContent } from './file-content.ts';
+import { classifyFile, hasServerContent } from '../../../platform/files/file-content.ts';
 import {
   DATA_NAME,
   describeFile,

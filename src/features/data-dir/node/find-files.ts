@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { systemCode } from '../../../core/base/thrown.ts';
 import type { FileContent } from '../core/ports.ts';
 import { fileFailure } from '../../../platform/files/file-failure.ts';
-import { classifyFile, toFileContent } from './file-content.ts';
+import { classifyFile, toFileContent } from '../../../platform/files/file-content.ts';
 
 export interface FoundFile {
   /** As a person would look for it; within an archive, the archive's path and its own. */

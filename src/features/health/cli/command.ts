@@ -4,7 +4,7 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { splitAddress, type HostPort } from '../../../core/model/server-names.ts';
 import { POINT_NAMES } from '../core/messages/points.ts';
 import { namesConnection } from '../../../app/cli/access/access-options.ts';
-import { namesFiles } from '../../data-dir/cli/words.ts';
+import { namesFiles } from '../../../app/cli/server-files/words.ts';
 import { lookTextOf, sharedOptions, type LookText } from '../../sessions/cli/command.ts';
 import { readBytes, readPath } from '../../../app/cli/arguments.ts';
 import type { Environment } from '../../transfer/cli/commands.ts';

@@ -22,7 +22,7 @@ import { createCancel } from '../../../core/tasks/cancel.ts';
 import { indexFile } from '../../../core/transfer/format/index-file.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
 import { readTree } from '../../data-dir/cli/open-files.ts';
-import { isFiles } from '../../data-dir/cli/words.ts';
+import { isFiles } from '../../../app/cli/server-files/words.ts';
 import { endpointOf } from '../../../app/cli/endpoint-of.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
 import { noSessionText, openEnsemble, type OpenParts } from '../../../app/cli/one-ensemble.ts';

@@ -9,7 +9,7 @@ import {
   type AccessOptions,
   type AccessText,
 } from '../../../app/cli/access/access-options.ts';
-import { atOption, namesFiles, needsFiles, type TypedMoment } from '../../data-dir/cli/words.ts';
+import { atOption, namesFiles, needsFiles, type TypedMoment } from '../../../app/cli/server-files/words.ts';
 import { readAuths, readAuthVariable, readPath, readRate, readSeconds, readSource } from '../../../app/cli/arguments.ts';
 import type { Environment } from '../../transfer/cli/commands.ts';
 import { SAVED, type AuthText } from '../../transfer/cli/typed-command.ts';

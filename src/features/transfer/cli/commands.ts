@@ -4,7 +4,7 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { JUTE_MAX_BUFFER_DEFAULT } from '../../../core/wire/framing.ts';
 import type { ExportFormat, Policy } from '../../../core/transfer/api.ts';
 import type { ExportCompression } from '../../../core/transfer/ports.ts';
-import { atOption, readMoment, readSessionId } from '../../data-dir/cli/words.ts';
+import { atOption, readMoment, readSessionId } from '../../../app/cli/server-files/words.ts';
 import {
   fileText,
   readAuths,
@@ -26,7 +26,7 @@ import {
 } from '../../../app/cli/access/access-options.ts';
 import { withPastSides, type PastOptions } from './past-sides.ts';
 import type { AuthText, TransferCommand, TransferSettings, TransferTask } from './typed-command.ts';
-import { missingWords } from '../../../app/cli/saved-sides.ts';
+import { missingWords } from './saved-sides.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 type Choose = (command: TransferCommand) => void;

@@ -1,7 +1,7 @@
 /** Which sides of a command are a server's files, and at which moment. */
 
 import { InvalidArgumentError } from 'commander';
-import { isFiles, needsFiles, type TypedMoment } from '../../data-dir/cli/words.ts';
+import { isFiles, needsFiles, type TypedMoment } from '../../../app/cli/server-files/words.ts';
 import type { PastText, SideText, TransferTask } from './typed-command.ts';
 
 export interface PastOptions {

@@ -1,8 +1,8 @@
 /** Progress for people: one line that is written over on a terminal, a line now and then elsewhere. */
 
-import { harmless, oneLine } from '../../core/model/visible-text.ts';
-import type { JobProgress } from '../../core/transfer/api.ts';
-import { bytesText, countText, nodesText, timeText } from './text-format.ts';
+import { harmless, oneLine } from '../../../core/model/visible-text.ts';
+import type { JobProgress } from '../../../core/transfer/api.ts';
+import { bytesText, countText, nodesText, timeText } from '../../../app/cli/text-format.ts';
 
 /** Between two lines where they stay. */
 const SPARSE_MS = 10_000;

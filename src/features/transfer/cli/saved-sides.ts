@@ -2,7 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
-import { SAVED, type TransferSettings } from '../../features/transfer/cli/typed-command.ts';
+import { SAVED, type TransferSettings } from './typed-command.ts';
 
 type Sides = Pick<TransferSettings, 'accessFrom' | 'accessTo'>;
 

@@ -4,27 +4,27 @@
  */
 
 import { join } from 'node:path';
-import type { Logger } from '../../core/base/logger.ts';
-import { onCancel } from '../../core/base/signal.ts';
-import { direct, networkOf } from '../contract/access.ts';
-import { UsageError } from '../../core/model/errors.ts';
-import { nodeRandom } from '../../platform/runtime/node-random.ts';
-import { nodeStore } from '../../platform/files/node-store.ts';
-import { nodeWays } from '../../platform/routes/node-way.ts';
-import { sshHost, sshTunnels } from '../../platform/routes/ssh/ssh-route.ts';
-import type { AskPerson, Way, WaySettings } from '../service/ports.ts';
-import type { EndpointSource } from '../../core/transfer/endpoint.ts';
-import { JUTE_MAX_BUFFER_DEFAULT } from '../../core/wire/framing.ts';
-import { openAppSecrets } from '../node/app-secrets.ts';
-import { openAccess, type SideAccess } from './access/open-access.ts';
-import { passwordsOf, type Environment, type SideName } from './access/passwords.ts';
-import { checkProduction } from './access/production-warning.ts';
-import { openedAt } from './access/saved-passwords.ts';
-import { troubleOf } from './access/trouble.ts';
-import type { AccessText } from './access/access-options.ts';
-import { isFiles } from '../../features/data-dir/cli/words.ts';
-import type { Terminal } from './terminal.ts';
-import { terminalAsker } from './way-questions.ts';
+import type { Logger } from '../../../core/base/logger.ts';
+import { onCancel } from '../../../core/base/signal.ts';
+import { direct, networkOf } from '../../../app/contract/access.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { nodeRandom } from '../../../platform/runtime/node-random.ts';
+import { nodeStore } from '../../../platform/files/node-store.ts';
+import { nodeWays } from '../../../platform/routes/node-way.ts';
+import { sshHost, sshTunnels } from '../../../platform/routes/ssh/ssh-route.ts';
+import type { AskPerson, Way, WaySettings } from '../../../app/service/ports.ts';
+import type { EndpointSource } from '../../../core/transfer/endpoint.ts';
+import { JUTE_MAX_BUFFER_DEFAULT } from '../../../core/wire/framing.ts';
+import { openAppSecrets } from '../../../app/node/app-secrets.ts';
+import { openAccess, type SideAccess } from '../../../app/cli/access/open-access.ts';
+import { passwordsOf, type Environment, type SideName } from '../../../app/cli/access/passwords.ts';
+import { checkProduction } from '../../../app/cli/access/production-warning.ts';
+import { openedAt } from '../../../app/cli/access/saved-passwords.ts';
+import { troubleOf } from '../../../app/cli/access/trouble.ts';
+import type { AccessText } from '../../../app/cli/access/access-options.ts';
+import { isFiles } from '../../../app/cli/server-files/words.ts';
+import type { Terminal } from '../../../app/cli/terminal.ts';
+import { terminalAsker } from '../../../app/cli/way-questions.ts';
 import {
   SAVED,
   type LiveText,
@@ -32,8 +32,8 @@ import {
   type TransferCommand,
   type TransferSettings,
   type TransferTask,
-} from '../../features/transfer/cli/typed-command.ts';
-import { ensembleSource, type EnsembleSource } from './ensemble.ts';
+} from './typed-command.ts';
+import { ensembleSource, type EnsembleSource } from '../../../app/cli/ensemble.ts';
 
 export interface Sides {
   readonly command: TransferCommand;

@@ -3,7 +3,7 @@
 import type { ExportFormat, Policy } from '../../../core/transfer/api.ts';
 import type { ExportCompression } from '../../../core/transfer/ports.ts';
 import type { AccessText } from '../../../app/cli/access/access-options.ts';
-import type { TypedMoment } from '../../data-dir/cli/words.ts';
+import type { TypedMoment } from '../../../app/cli/server-files/words.ts';
 
 /** Stands where the connect string of a saved connection comes. */
 export const SAVED = '(saved)';

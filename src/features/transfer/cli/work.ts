@@ -10,12 +10,12 @@ import { pipedExportInput, STANDARD_STREAM, streamExportOutput } from '../../../
 import { anew } from '../../../core/transfer/anew.ts';
 import type { FileSide, JobOptions, LiveSide, Side, Work } from '../../../core/transfer/api.ts';
 import type { FilesParts } from '../../data-dir/cli/open-files.ts';
-import { checkPipedInput, findPipePeer } from '../../../hosts/cli/windows-pipes.ts';
+import { checkPipedInput, findPipePeer } from '../../../app/cli/windows-pipes.ts';
 import type { PastSide } from './read-past.ts';
 import type { FileText, LiveText, SideText, TransferSettings } from './typed-command.ts';
 import type { ExportInput } from '../../../core/transfer/ports.ts';
 import { kindsOnDisk } from './kinds-on-disk.ts';
-import type { Sides } from '../../../app/cli/sides.ts';
+import type { Sides } from './sides.ts';
 
 /** What every job is told besides its work. */
 export function jobOptionsOf({ dryRun, ephemerals, acl, inheritAcl, rate }: TransferSettings): JobOptions {

@@ -6,10 +6,10 @@ import { dataDirectory } from '../../../platform/files/data-directory.ts';
 import { appFiles } from '../../../app/node/app-files.ts';
 import { logLevelOf, streamLogger } from '../../../app/node/stream-logger.ts';
 import { takePasswords } from '../../../app/cli/access/passwords.ts';
-import { readCommandLine } from '../../../hosts/cli/command-line.ts';
+import { readCommandLine } from '../command-line.ts';
 import { runProcess } from '../../../app/cli/run-process.ts';
 import { printer, processTerminal } from '../../../app/cli/terminal.ts';
-import { runSh } from './run-sh.ts';
+import { runSh } from '../../../features/console/cli/run-sh.ts';
 
 runProcess(async (argv) => {
   const { env, platform } = process;

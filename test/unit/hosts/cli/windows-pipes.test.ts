@@ -6,7 +6,7 @@ import {
   createOutputFilter,
   guessPipePeer,
   type PipePeer,
-} from '../../../../src/hosts/cli/windows-pipes.ts';
+} from '../../../../src/app/cli/windows-pipes.ts';
 
 const SYSTEM = String.raw`C:\Program Files\WindowsPowerShell\Modules;C:\Windows\system32\WindowsPowerShell\v1.0\Modules`;
 

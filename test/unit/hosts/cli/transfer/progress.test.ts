@@ -1,7 +1,7 @@
 /** What a command that is not on a terminal says while it runs. */
 
 import { expect, test } from 'vitest';
-import { progressLine } from '../../../../../src/app/cli/progress.ts';
+import { progressLine } from '../../../../../src/features/transfer/cli/progress.ts';
 import type { JobProgress } from '../../../../../src/core/transfer/api.ts';
 
 const COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
