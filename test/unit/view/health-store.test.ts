@@ -7,12 +7,12 @@ import type { Alarm, MonitorState } from '../../../src/features/health/contract.
 import type { Lab } from '../../../src/features/local-ensemble/contract.ts';
 import { findingOf } from '../../../src/features/health/core/rules/breaches.ts';
 import { windowShown } from '../../../src/app/view/base/window-shown.ts';
-import { useHealthText } from '../../../src/features/health/view/use-health-text.ts';
+import { useHealthText } from '../../../src/app/view/components/status/use-health-text.ts';
 import { useAppStore } from '../../../src/app/view/stores/app.ts';
 import { provideBackend } from '../../../src/app/view/stores/backend.ts';
 import { useClusterStore } from '../../../src/app/view/stores/cluster.ts';
 import { useConnectionsStore } from '../../../src/app/view/stores/connections.ts';
-import { useHealthStore } from '../../../src/features/health/view/status-store.ts';
+import { useHealthStore } from '../../../src/app/view/stores/status-store.ts';
 import { useLocalEnsemblesStore } from '../../../src/features/local-ensemble/view/store.ts';
 import { fakeCluster } from '../../support/fake-screens.ts';
 import { fakeApi, settle, type FakeApi } from './fake-api.ts';

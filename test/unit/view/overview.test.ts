@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { ServerStatus } from '../../../src/app/contract/cluster.ts';
 import type { Coordination } from '../../../src/features/coordination/contract.ts';
 import type { Inhabitant } from '../../../src/features/overview/contract.ts';
-import { useHealthText } from '../../../src/features/health/view/use-health-text.ts';
+import { useHealthText } from '../../../src/app/view/components/status/use-health-text.ts';
 import { heldForGood } from '../../../src/features/overview/view/odd-holders.ts';
 import { viewCounts } from '../../../src/app/view/components/workbench/view-counts.ts';
 import { newsAfter, sessionsAt } from '../../../src/features/overview/view/store.ts';

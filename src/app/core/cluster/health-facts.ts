@@ -1,7 +1,7 @@
 /** The facts that an ensemble's health is judged by, from what the app tells: a round of questions, or local servers. Pure. */
 
-import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.ts';
-import type { Lab, LabServer } from '../../local-ensemble/contract.ts';
+import type { ClusterStatus, ServerStatus } from '../../contract/cluster.ts';
+import type { Lab, LabServer } from '../../../features/local-ensemble/contract.ts';
 import type { Answer, MemberFact, RoundFacts, ServerFact } from '../../../core/model/ensemble-health.ts';
 import type { Grouping } from '../../../core/model/quorum.ts';
 

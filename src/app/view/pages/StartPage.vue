@@ -13,7 +13,7 @@ import LocalEnsembleSection from '../../../features/local-ensemble/view/LocalEns
 import SecretPlace from '../components/passwords/SecretPlace.vue';
 import { groupProfiles } from '../components/start/profile-groups.ts';
 import ProfileTable from '../components/start/ProfileTable.vue';
-import StartingSteps from '../components/start/StartingSteps.vue';
+import StartingSteps from '../../../features/local-ensemble/view/StartingSteps.vue';
 import FilterField from '../components/patterns/FilterField.vue';
 import { collator } from '../i18n/use-format.ts';
 import { useText } from '../i18n/use-text.ts';

@@ -2,8 +2,8 @@
 
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import type { Lab } from '../../local-ensemble/contract.ts';
-import type { Alarm } from '../contract.ts';
+import type { Lab } from '../../../features/local-ensemble/contract.ts';
+import type { Alarm } from '../../../features/health/contract.ts';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
 import {
   deriveEnsembleStatus,
@@ -11,17 +11,17 @@ import {
   rateTone,
   type EnsembleStatus,
   type ServerState,
-} from '../../../app/core/cluster/ensemble-status.ts';
-import { useAppStore } from '../../../app/view/stores/app.ts';
-import { useClusterStore } from '../../../app/view/stores/cluster.ts';
-import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { factsOfLab, factsOfRound } from '../core/health-facts.ts';
-import { useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
-import { useMonitoringStore } from './store.ts';
+} from '../../core/cluster/ensemble-status.ts';
+import { useAppStore } from './app.ts';
+import { useClusterStore } from './cluster.ts';
+import { useConnectionsStore } from './connections.ts';
+import { factsOfLab, factsOfRound } from '../../core/cluster/health-facts.ts';
+import { useLocalEnsemblesStore } from '../../../features/local-ensemble/view/store.ts';
+import { useMonitoringStore } from '../../../features/health/view/store.ts';
 
 export type { EnsembleHealth, Verdict } from '../../../core/model/ensemble-health.ts';
 
-export type { ServerState } from '../../../app/core/cluster/ensemble-status.ts';
+export type { ServerState } from '../../core/cluster/ensemble-status.ts';
 
 export interface HealthView extends EnsembleStatus {
   /** The firing alarms, without those whose servers have already recovered. */

@@ -4,7 +4,7 @@ import type { Logger } from '../../../core/base/logger.ts';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
 import type { AlarmNews, HealthEvent } from '../contract.ts';
 import { deriveEnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
-import { factsOfRound } from '../core/health-facts.ts';
+import { factsOfRound } from '../../../app/core/cluster/health-facts.ts';
 import { Alarms } from '../core/rules/alarms.ts';
 import type { Evidence } from '../core/rules/breaches.ts';
 import { WINDOW_MS, type RuleName, type Rules } from '../core/rules/rules.ts';

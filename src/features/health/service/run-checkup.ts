@@ -10,7 +10,7 @@ import { splitAddress } from '../../../core/model/server-names.ts';
 import { judgeCheckup } from '../core/checkup/checkup.ts';
 import type { ServerDetails, TopAcls } from '../core/checkup/facts.ts';
 import { deriveEnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
-import { factsOfRound } from '../core/health-facts.ts';
+import { factsOfRound } from '../../../app/core/cluster/health-facts.ts';
 import { METRIC_NAMES, valueOf } from '../core/metrics.ts';
 import type { PathResult } from '../core/rules/breaches.ts';
 import type { Rules } from '../core/rules/rules.ts';

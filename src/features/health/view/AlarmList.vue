@@ -8,7 +8,7 @@ import { HOUR } from '../core/units.ts';
 import { wordFinding } from './monitoring-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useHealthStore } from './status-store.ts';
+import { useHealthStore } from '../../../app/view/stores/status-store.ts';
 import { useMonitoringStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';

@@ -5,13 +5,13 @@ import { computed } from 'vue';
 import type { Lab } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
-import { useHealthStore } from '../../health/view/status-store.ts';
+import { useHealthStore } from '../../../app/view/stores/status-store.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
 import Menu from '../../../app/view/components/base/Menu.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
 import type { MenuItem } from '../../../app/view/components/base/menu-item.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import HealthLine from '../../health/view/HealthLine.vue';
+import HealthLine from '../../../app/view/components/status/HealthLine.vue';
 import StartFailure from './StartFailure.vue';
 import LocalServerRow from './LocalServerRow.vue';
 

@@ -2,10 +2,10 @@
 /** Local servers on their way, each step ticked off. */
 import { Circle, CircleCheck } from '@lucide/vue';
 import { computed } from 'vue';
-import type { Lab } from '../../../../features/local-ensemble/contract.ts';
-import { useText } from '../../i18n/use-text.ts';
-import EmptyState from '../base/EmptyState.vue';
-import Spinner from '../base/Spinner.vue';
+import type { Lab } from '../contract.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import EmptyState from '../../../app/view/components/base/EmptyState.vue';
+import Spinner from '../../../app/view/components/base/Spinner.vue';
 
 const { lab } = defineProps<{ lab: Lab }>();
 const { t, count } = useText();

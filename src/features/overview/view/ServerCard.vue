@@ -5,13 +5,13 @@ import { computed } from 'vue';
 import type { ServerStatus } from '../../../app/contract/cluster.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useHealthStore } from '../../health/view/status-store.ts';
+import { useHealthStore } from '../../../app/view/stores/status-store.ts';
 import { useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
 import { sessionsAt } from './store.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
 import Menu from '../../../app/view/components/base/Menu.vue';
 import Term from '../../../app/view/components/base/Term.vue';
-import { useHealthText } from '../../health/view/use-health-text.ts';
+import { useHealthText } from '../../../app/view/components/status/use-health-text.ts';
 import { useServerMenu } from '../../local-ensemble/view/use-server-menu.ts';
 
 const { server, profileId } = defineProps<{ server: ServerStatus; profileId: string }>();

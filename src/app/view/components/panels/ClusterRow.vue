@@ -7,13 +7,13 @@ import { formatId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { outliersOf, type Outlier } from '../../stores/cluster.ts';
-import { useHealthStore } from '../../../../features/health/view/status-store.ts';
+import { useHealthStore } from '../../stores/status-store.ts';
 import { useLocalEnsemblesStore } from '../../../../features/local-ensemble/view/store.ts';
 import Badge from '../base/Badge.vue';
 import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
 import Term from '../base/Term.vue';
-import { useHealthText } from '../../../../features/health/view/use-health-text.ts';
+import { useHealthText } from '../status/use-health-text.ts';
 import { useServerMenu } from '../../../../features/local-ensemble/view/use-server-menu.ts';
 import { CLUSTER_COLUMNS } from './cluster-columns.ts';
 

@@ -7,7 +7,7 @@ import { briefConnectString } from '../../base/connect-string.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { useHealthStore } from '../../../../features/health/view/status-store.ts';
+import { useHealthStore } from '../../stores/status-store.ts';
 import ColourDot from '../base/ColourDot.vue';
 import ContextMenu from '../base/ContextMenu.vue';
 import EnvironmentBadge from '../base/EnvironmentBadge.vue';
@@ -15,7 +15,7 @@ import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
 import Spinner from '../base/Spinner.vue';
 import type { MenuItem } from '../base/menu-item.ts';
-import HealthLine from '../../../../features/health/view/HealthLine.vue';
+import HealthLine from '../status/HealthLine.vue';
 
 const { profile } = defineProps<{
   profile: Profile;

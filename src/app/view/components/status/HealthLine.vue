@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** An ensemble's health in one sentence, with its sign; who is missing comes with the pointer. */
 import { computed } from 'vue';
-import type { HealthView } from './status-store.ts';
-import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
+import type { HealthView } from '../../stores/status-store.ts';
+import ConfidenceBadge from '../patterns/ConfidenceBadge.vue';
 import HealthMark from './HealthMark.vue';
 import { useHealthText } from './use-health-text.ts';
 

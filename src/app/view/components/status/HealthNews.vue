@@ -4,10 +4,10 @@
  * show it are silent. What passes by itself within a moment, as an election, is not said.
  */
 import { computed, onBeforeUnmount, ref, watch } from 'vue';
-import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { useHealthStore } from './status-store.ts';
-import { useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import { useHealthStore } from '../../stores/status-store.ts';
+import { useLocalEnsemblesStore } from '../../../../features/local-ensemble/view/store.ts';
 import { useHealthText } from './use-health-text.ts';
 
 const SETTLED_AFTER_MS = 1_500;

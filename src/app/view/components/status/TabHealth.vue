@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** An ensemble's health in the tab of its connection: as brief as it can be said, in full for the pointer and the screen reader. */
 import { computed } from 'vue';
-import type { HealthView } from './status-store.ts';
+import type { HealthView } from '../../stores/status-store.ts';
 import { useHealthText } from './use-health-text.ts';
 
 const { view } = defineProps<{ view: HealthView | null }>();

@@ -1,11 +1,11 @@
 /** The words for an ensemble's health: brief for a tab, a line for the status line, everything for who asks. */
 
-import type { ServerStatus } from '../../../app/contract/cluster.ts';
-import { AVAILABILITY_RULES } from '../core/rules/rules.ts';
-import type { TextParams } from '../../../app/view/i18n/use-text.ts';
-import { useFormat } from '../../../app/view/i18n/use-format.ts';
-import { useText } from '../../../app/view/i18n/use-text.ts';
-import type { EnsembleHealth, HealthView, ServerState, Verdict } from './status-store.ts';
+import type { ServerStatus } from '../../../contract/cluster.ts';
+import { AVAILABILITY_RULES } from '../../../../features/health/core/rules/rules.ts';
+import type { TextParams } from '../../i18n/use-text.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import type { EnsembleHealth, HealthView, ServerState, Verdict } from '../../stores/status-store.ts';
 
 export interface HealthText {
   /** As in `2 of 3 up`. */

@@ -8,14 +8,14 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
 import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
-import { useHealthStore } from '../../../../features/health/view/status-store.ts';
+import { useHealthStore } from '../../stores/status-store.ts';
 import { useLocalEnsemblesStore } from '../../../../features/local-ensemble/view/store.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Banner from '../base/Banner.vue';
 import Button from '../base/Button.vue';
 import { useCommand } from '../base/use-command.ts';
-import { useHealthText } from '../../../../features/health/view/use-health-text.ts';
+import { useHealthText } from '../status/use-health-text.ts';
 import { areBehind } from './left-behind.ts';
 import { useEndSession } from './use-end-session.ts';
 

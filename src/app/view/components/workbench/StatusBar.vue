@@ -9,14 +9,14 @@ import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
-import { useHealthStore } from '../../../../features/health/view/status-store.ts';
+import { useHealthStore } from '../../stores/status-store.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Spinner from '../base/Spinner.vue';
 import Tooltip from '../base/Tooltip.vue';
 import { useCopy } from '../base/use-copy.ts';
 import AllowWrites from '../connection/AllowWrites.vue';
-import HealthLine from '../../../../features/health/view/HealthLine.vue';
+import HealthLine from '../status/HealthLine.vue';
 import { labOf } from '../../../../features/lab/view/lab-of.ts';
 import RunningJobs from './RunningJobs.vue';
 
