@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { command } from '../../app/contract/define.ts';
 import { Count, StatShape, ZPath } from '../../app/contract/shapes.ts';
+import { WalkCounts } from '../../app/contract/scan.ts';
 
 /** More are counted, and not told. */
 export const HITS_MAX = 10_000;
@@ -15,23 +16,6 @@ export const Hit = v.object({
   excerpt: v.nullable(v.object({ before: v.string(), match: v.string(), after: v.string() })),
 });
 export type Hit = v.InferOutput<typeof Hit>;
-
-export const WalkCounts = v.object({
-  nodes: Count,
-  found: Count,
-  /** Values that had to be read. */
-  values: Count,
-  /** Nodes that may not be read, and so hide an answer or children; and the first of them. */
-  unreadable: Count,
-  unreadablePaths: v.array(v.string()),
-  /** Packed values that are damaged or too large to be searched inside, and the first of them. */
-  unopened: v.optional(v.object({ count: Count, path: v.string() })),
-  /** Ephemeral znodes that were skipped because their owner's address is unknown, and the first of them. */
-  ownerUnknown: v.optional(v.object({ count: Count, path: v.string() })),
-});
-export type WalkCounts = v.InferOutput<typeof WalkCounts>;
-
-export const noCounts = (): WalkCounts => ({ nodes: 0, found: 0, values: 0, unreadable: 0, unreadablePaths: [] });
 
 /** A node with all below it. `bytes` are those of the values, as quotas count them. */
 export const Subtree = v.object({ path: ZPath, bytes: Count, nodes: Count, ephemerals: Count });

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { valueOf } from '../../../src/features/health/core/metrics.ts';
 import { parseRules } from '../../../src/features/health/core/rules/rules-file.ts';
-import { pickFigures } from '../../../src/features/health/core/sampler.ts';
+import { pickFigures } from '../../../src/app/core/cluster/figures.ts';
 import { HOUR, MINUTE } from '../../../src/features/health/core/units.ts';
 import { findingText } from '../../../src/features/health/core/messages/wording.ts';
 import { simulatedMonitor, SimulatedServers } from '../../support/monitoring/simulated-servers.ts';

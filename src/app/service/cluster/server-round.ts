@@ -8,7 +8,7 @@ import type { ServerStatus } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { WireError, ZooError } from '../../../core/model/errors.ts';
 import { counterOf, epochOf } from '../../../core/model/zxid.ts';
-import { pickFigures } from '../../../features/health/core/sampler.ts';
+import { pickFigures } from '../../core/cluster/figures.ts';
 import { makeFailure, toFailure } from '../failure.ts';
 import type { AskServer } from '../ports.ts';
 import { pause, unlessCancelled } from '../../../core/tasks/cancel.ts';

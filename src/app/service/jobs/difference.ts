@@ -3,8 +3,6 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { TransferJob, TransferNode, TransferSide } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { kindOfOwner } from '../../../features/data-dir/core/life.ts';
-import type { PastTree } from '../../../features/data-dir/core/past-tree.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import { readWhole, type WholeNode } from '../nodes/whole-node.ts';
 import type { ExportFiles } from '../ports.ts';
@@ -59,22 +57,8 @@ function readSide(
   if (side.at !== undefined)
     return parts.opened
       .pastTree(side.file, side.at, signal)
-      .then((past) => readPast(past, absolutePath(`/${side.below}`, path)));
+      .then((past) => past.readNode(absolutePath(`/${side.below}`, path)));
   return readFromFile(parts, side.file, side.below === '' ? path : path === '' ? side.below : `${side.below}/${path}`);
-}
-
-function readPast({ tree }: PastTree, path: string): TransferNode | null {
-  const node = tree.node(path);
-  return node === undefined
-    ? null
-    : nodeOf({
-        ...node,
-        ...kindOfOwner(node.ephemeralOwner),
-        path,
-        aclMasked: false,
-        changed: false,
-        stat: tree.stat(path) ?? null,
-      });
 }
 
 async function readLive(
@@ -102,7 +86,8 @@ async function readFromFile(
   return null;
 }
 
-function nodeOf({ data, acl, aclMasked, kind, ttlMs, stat }: WholeNode | NodeRecord): TransferNode {
+/** Copies a znode into the form that can be sent to a view. */
+export function nodeOf({ data, acl, aclMasked, kind, ttlMs, stat }: WholeNode | NodeRecord): TransferNode {
   return {
     data: plainData(data),
     acl: acl === null ? null : acl.map(({ perms, id }) => ({ perms, id: { ...id } })),

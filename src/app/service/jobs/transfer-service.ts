@@ -158,7 +158,6 @@ export class TransferService {
     return {
       ...this.#parts,
       files: ports.transfer.files,
-      tools: ports.transfer.tools,
       connection: (id) => connections.get(id),
     };
   }

@@ -2,9 +2,6 @@
 
 import type { AnyTransferWork, TransferSide, TransferWork } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { refusePartial } from '../../../features/data-dir/core/moments.ts';
-import { treeSide } from '../../../features/data-dir/core/tree-session.ts';
-import type { TransferTools } from '../../../core/transfer/ports.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { ExportFiles } from '../ports.ts';
 import type { JobOptions, LiveSide, Side, Work } from '../../../core/transfer/api.ts';
@@ -14,7 +11,6 @@ import { endpointSourceOf, type SessionParts } from './job-sessions.ts';
 
 export interface WorkParts extends SessionParts {
   readonly files: ExportFiles;
-  readonly tools: TransferTools;
   readonly pastTree: OpenedFiles['pastTree'];
   /** @throws UsageError UnknownConnection */
   readonly connection: (connectionId: string) => OpenConnection;
@@ -83,8 +79,8 @@ export async function engineWork(parts: WorkParts, work: TransferWork, goesOn: b
   const past = async (each: TransferSide | undefined): Promise<LiveSide | null> => {
     if (each?.kind !== 'file' || each.at === undefined) return null;
     const tree = await parts.pastTree(absolute(parts.files, each.file), each.at);
-    if (work.kind !== 'compare') refusePartial(tree);
-    return treeSide(each.file, tree, `/${each.below}`, { ...parts.ports, breathe: parts.tools.breathe });
+    if (work.kind !== 'compare') tree.requireComplete();
+    return tree.toJobSide(`/${each.below}`);
   };
   const side = async (each: TransferSide): Promise<Side> =>
     each.kind === 'live'

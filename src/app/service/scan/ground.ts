@@ -1,6 +1,6 @@
 /** What a search or a measuring goes over: an ensemble or a file, at the pace that a person sets. */
 
-import type { WalkCounts } from '../../../features/search/contract.ts';
+import type { WalkCounts } from '../../contract/scan.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
 import { throwIfCancelled } from '../../../core/tasks/cancel.ts';

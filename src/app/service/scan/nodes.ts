@@ -4,7 +4,6 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { BOUNDS, Reader, type LensSource } from '../../../features/lenses/core/kit/reader.ts';
 import type { ServerTraits } from '../../../core/model/capabilities.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
@@ -48,16 +47,6 @@ export const nodesOfEndpoint = (endpoint: Endpoint): Nodes => ({
   read: (path) => endpoint.read('read', (client) => client.getData(path)),
 });
 
-/** Adapts `nodes` to the read operations of a lens's source. */
-export const toLensReads = (nodes: Nodes): Pick<LensSource, 'stat' | 'names' | 'read'> => ({
-  stat: (path) => nodes.stat(path),
-  read: (path) => nodes.read(path),
-  async names(path) {
-    const list = await nodes.names(path, false);
-    return Array.from({ length: list.count }, (_, index) => list.at(index));
-  },
-});
-
 export interface Listed {
   readonly stat: Stat;
   /** Null: there are more than LISTED_MAX. */
@@ -65,7 +54,7 @@ export interface Listed {
 }
 
 export class NodeReader {
-  readonly #nodes: Nodes;
+  readonly nodes: Nodes;
   readonly #requestsMax: number;
   readonly #onRequest: (() => void) | undefined;
   readonly unreadable: string[] = [];
@@ -74,7 +63,7 @@ export class NodeReader {
 
   constructor(nodes: Nodes, requestsMax: number, onRequest?: () => void) {
     this.#onRequest = onRequest;
-    this.#nodes = nodes;
+    this.nodes = nodes;
     this.#requestsMax = requestsMax;
   }
 
@@ -90,52 +79,38 @@ export class NodeReader {
   /** How many children a znode has ever had, or null if the server's `cversion` does not show it. */
   countCreatedChildren({ cversion, numChildren }: Stat): number | null {
     // ZooKeeper counts creations, and reports twice that number minus the existing children (DataNode.copyStat).
-    return this.#nodes.getTraits?.().cversionCountsChildren === false ? null : (cversion + numChildren) >>> 1;
+    return this.nodes.getTraits?.().cversionCountsChildren === false ? null : (cversion + numChildren) >>> 1;
   }
 
   /** A reader with its own budget and its own list of unreadable znodes. Its requests count for this reader too. */
   fork(requestsMax: number): NodeReader {
-    return new NodeReader(this.#nodes, requestsMax, () => this.#count());
+    return new NodeReader(this.nodes, requestsMax, () => this.countRequest());
   }
 
-  /** A reader for lenses, with its own budget. Its requests count for this reader too. It cannot locate sessions. */
-  openLensReader(
-    { nowMs, signal }: { readonly nowMs: number; readonly signal: CancelSignal },
-    requestsMax: number,
-  ): Reader {
-    const source: LensSource = {
-      ...toLensReads(this.#nodes),
-      signal,
-      atMs: nowMs,
-      hasEphemerals: this.#nodes.lacksEphemerals !== true,
-      owners: () => Promise.resolve(new Map()),
-    };
-    return new Reader(source, { ...BOUNDS.glance, requests: requestsMax }, () => this.#count());
-  }
-
-  #count(): void {
+  /** Counts a request. A caller that uses `nodes` directly calls this for each of its requests. */
+  countRequest(): void {
     this.requests++;
     this.#onRequest?.();
   }
 
   /** Null where there is no such node, it may not be read, or the bound is reached. */
   async list(path: string, watch = false, listedMax = LISTED_MAX): Promise<Listed | null> {
-    const stat = await this.#ask(path, () => this.#nodes.stat(path));
+    const stat = await this.#ask(path, () => this.nodes.stat(path));
     if (stat === null) return null;
     if (stat.numChildren > listedMax) return { stat, names: null };
     if (stat.numChildren === 0 && !watch) return { stat, names: [] };
-    const list = await this.#ask(path, () => this.#nodes.names(path, watch));
+    const list = await this.#ask(path, () => this.nodes.names(path, watch));
     return list && { stat, names: Array.from({ length: list.count }, (_, index) => list.at(index)) };
   }
 
   /** Null as in `list`. */
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null } | null> {
-    return this.#ask(path, () => this.#nodes.read(path));
+    return this.#ask(path, () => this.nodes.read(path));
   }
 
   async #ask<T>(path: string, work: () => Promise<T>): Promise<T | null> {
     if (this.isSpent) return null;
-    this.#count();
+    this.countRequest();
     try {
       return await work();
     } catch (error) {

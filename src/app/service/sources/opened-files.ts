@@ -3,27 +3,21 @@
  * Must hold: a file is gone through once, also where two views open it at the same time.
  */
 
+import { invariant } from '../../../core/base/invariant.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { PROFILE_DEFAULTS, type ConnectionState } from '../../contract/connections.ts';
 import type { StillSource } from '../../contract/sources.ts';
 import type { SessionDeeds } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { DataDir } from '../../../features/data-dir/core/data-dir.ts';
-import { newestTree } from '../../../features/data-dir/core/moments.ts';
-import type { PastTree } from '../../../features/data-dir/core/past-tree.ts';
-import type { DataDisk, ReadWatch } from '../../../features/data-dir/core/ports.ts';
 import { createCancel } from '../../../core/tasks/cancel.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
 import { indexFile, type IndexedFile } from '../../../core/transfer/format/index-file.ts';
 import type { Tell } from '../context.ts';
-import { OpenDataDir, treeFor } from '../../../features/data-dir/service/open-data-dir.ts';
-import { PastSessions } from '../../../features/data-dir/service/past-sessions.ts';
 import type { Ports } from '../ports.ts';
-import { RememberedSessions } from '../../../features/sessions/service/remembered.ts';
 import { newId } from '../util/ids.ts';
-import { dataDirFacts, dataDirSource } from '../../../features/data-dir/service/data-dir-source.ts';
 import { fileSource, type FileName } from './file-source.ts';
 import type { Source } from './source.ts';
+import type { HistoricalTree, PointInTime, SourceProvider } from './source-provider.ts';
 
 /** Each is held in memory, without its data. */
 export const FILES_MAX = 16;
@@ -32,18 +26,36 @@ const PROGRESS_INTERVAL_MS = 200;
 export interface OpenedFile {
   readonly state: ConnectionState;
   readonly source: Source;
-  readonly dataDir?: OpenDataDir;
+  /** Absent for an export. */
+  readonly pointInTime?: PointInTime;
+  /** Releases the file's resources when the user closes it. */
+  readonly close?: () => void;
+}
+
+/** What a provider has opened. */
+export interface ProvidedFile extends Required<Pick<OpenedFile, 'pointInTime' | 'close'>> {
+  readonly info: StillSource;
+  readonly openedMs: number;
+  /** @param name the name under which the app shows the file */
+  createSource(name: string): Source;
 }
 
 export class OpenedFiles {
-  readonly #ports: Pick<Ports, 'transfer' | 'clock' | 'random' | 'logger' | 'dataDisk'>;
+  readonly #ports: Pick<Ports, 'transfer' | 'clock' | 'random'>;
   readonly #tell: Tell;
   readonly #open = new Map<string, OpenedFile>();
   #beingRead = 0;
+  #provider: SourceProvider | undefined;
 
-  constructor(ports: Pick<Ports, 'transfer' | 'clock' | 'random' | 'logger' | 'dataDisk'>, tell: Tell) {
+  constructor(ports: Pick<Ports, 'transfer' | 'clock' | 'random'>, tell: Tell) {
     this.#ports = ports;
     this.#tell = tell;
+  }
+
+  /** There is at most one provider, because a stored job names only its file and not the provider. */
+  registerProvider(provider: SourceProvider): void {
+    invariant(this.#provider === undefined, 'a source provider is already registered');
+    this.#provider = provider;
   }
 
   find(connectionId: string): OpenedFile | undefined {
@@ -59,11 +71,11 @@ export class OpenedFiles {
     const { files, tools } = this.#ports.transfer;
     if (!files.isAbsolute(file))
       throw new UsageError('BadFileName', `${file} is no absolute path: it has to begin at the root of the disk`);
-    const isDataDir = (await this.#ports.dataDisk?.recognises(file)) === true;
-    const bytes = isDataDir ? 0 : await files.bytes(file);
-    const present = isDataDir ? undefined : this.#present(file, bytes);
+    const provider = (await this.#provider?.canOpen(file)) === true ? this.#provider : undefined;
+    const bytes = provider === undefined ? await files.bytes(file) : 0;
+    const present = provider === undefined ? this.#present(file, bytes) : undefined;
     if (present !== undefined) return present.state;
-    if (this.#open.size + this.#beingRead >= FILES_MAX && this.#dataDirAt(file) === undefined) {
+    if (this.#open.size + this.#beingRead >= FILES_MAX && this.#provider?.isOpen(file) !== true) {
       throw new UsageError('TooManyConnections', `${FILES_MAX} files are open: close one of them`, {
         key: 'reason.limit.files',
         params: { most: FILES_MAX },
@@ -79,7 +91,7 @@ export class OpenedFiles {
     };
     this.#beingRead++;
     try {
-      if (isDataDir) return await this.#openDataDir(file, { signal, onNodes });
+      if (provider !== undefined) return await provider.open(file, { signal, onNodes });
       const indexed = await indexFile({ ...files.input(file), edited }, tools, signal, onNodes);
       return this.#present(file, bytes)?.state ?? this.#take({ file, edited }, bytes, indexed);
     } finally {
@@ -90,57 +102,25 @@ export class OpenedFiles {
 
   /** @returns whether there was such a file */
   close(connectionId: string): boolean {
-    void this.#open.get(connectionId)?.dataDir?.dir.files.close();
+    this.#open.get(connectionId)?.close?.();
     if (!this.#open.delete(connectionId)) return false;
     this.#tell('connections.closed', { connectionId });
     return true;
   }
 
-  /** @throws UsageError BadDataDirectory on a host that reads none */
-  get dataDisk(): DataDisk {
-    if (this.#ports.dataDisk === undefined)
-      throw new UsageError('BadDataDirectory', 'data directories cannot be read here');
-    return this.#ports.dataDisk;
-  }
-
-  /** Tells every view at which moment a data directory stands. */
-  showDataDir(connectionId: string, dataDir: OpenDataDir): ConnectionState {
-    const state = stateOf(connectionId, dataDirFacts(dataDir), '', dataDir.openedMs);
-    this.#open.set(connectionId, { state, source: dataDirSource(state.name, dataDir), dataDir });
+  /** Adds a provider's file, or replaces the file that has this id, and notifies every view. */
+  publish(connectionId: string, file: ProvidedFile): ConnectionState {
+    const { info, openedMs, pointInTime, close } = file;
+    const state = stateOf(connectionId, info, '', openedMs);
+    this.#open.set(connectionId, { state, source: file.createSource(state.name), pointInTime, close });
     this.#tell('connections.changed', state);
     return state;
   }
 
-  /** The tree of a job's side, also when its directory is not open any more. @throws as treeFor */
-  async pastTree(file: string, at: bigint | SessionDeeds, signal = createCancel().signal): Promise<PastTree> {
-    const open = this.#dataDirAt(file)?.dataDir;
-    if (open !== undefined) return (await open.lend(at, { signal })).past;
-    const files = await this.dataDisk.open(file, signal);
-    return (await treeFor(await DataDir.open(files, signal), at, { signal }).finally(() => files.close())).past;
-  }
-
-  #dataDirAt(file: string): OpenedFile | undefined {
-    return [...this.#open.values()].find(({ dataDir }) => dataDir?.dir.files.path === file);
-  }
-
-  /** One that is open is read again in its place: its server may have gone on. */
-  async #openDataDir(file: string, watch: ReadWatch): Promise<ConnectionState> {
-    const { clock, random, logger, transfer } = this.#ports;
-    const dir = await DataDir.open(await this.dataDisk.open(file, watch.signal), watch.signal);
-    const shown = await newestTree(dir, watch).catch(async (error: unknown) => {
-      await dir.files.close();
-      throw error;
-    });
-    const former = this.#dataDirAt(dir.files.path);
-    void former?.dataDir?.dir.files.close();
-    const sessions = new PastSessions(
-      dir,
-      new RememberedSessions({ folder: transfer.sessions, clock, random, logger }),
-    );
-    return this.showDataDir(
-      former?.state.connectionId ?? newId(random),
-      new OpenDataDir(dir, shown, sessions, clock.wallMs()),
-    );
+  /** The tree of a job's side, also when its directory is not open any more. @throws as SourceProvider.readTreeAt */
+  async pastTree(file: string, at: bigint | SessionDeeds, signal = createCancel().signal): Promise<HistoricalTree> {
+    if (this.#provider === undefined) throw new UsageError('BadDataDirectory', 'data directories cannot be read here');
+    return await this.#provider.readTreeAt(file, at, signal);
   }
 
   /** One of another size is another file by now, and is read anew. */

@@ -11,7 +11,7 @@ import { OpenedFiles } from './opened-files.ts';
 import type { Source } from './source.ts';
 
 export interface SourcesParts extends IdentityParts {
-  readonly ports: Pick<Ports, 'transfer' | 'clock' | 'random' | 'logger' | 'dataDisk'>;
+  readonly ports: Pick<Ports, 'transfer' | 'clock' | 'random'>;
   readonly connections: ConnectionsService;
   readonly tell: Tell;
 }
@@ -45,7 +45,7 @@ export class Sources {
     const side = (each: TransferSide): TransferSide =>
       each.kind === 'live' ? this.get(each.connectionId).side(each.path) : each;
     if (work.kind === 'compare') return { ...work, a: side(work.a), b: side(work.b) };
-    if (work.kind === 'export' && this.files.find(work.connectionId)?.dataDir !== undefined)
+    if (work.kind === 'export' && this.files.find(work.connectionId)?.pointInTime !== undefined)
       return { ...work, from: this.get(work.connectionId).side(work.path) };
     return work.kind === 'write' ? { ...work, from: side(work.from) } : work;
   }

@@ -7,8 +7,6 @@ import type { Alarm } from '../../../features/health/contract.ts';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
 import {
   deriveEnsembleStatus,
-  hasRecovered,
-  rateTone,
   type EnsembleStatus,
   type ServerState,
 } from '../../core/cluster/ensemble-status.ts';
@@ -18,6 +16,7 @@ import { useConnectionsStore } from './connections.ts';
 import { factsOfLab, factsOfRound } from '../../core/cluster/health-facts.ts';
 import { useLocalEnsemblesStore } from '../../../features/local-ensemble/view/store.ts';
 import { useMonitoringStore } from '../../../features/health/view/store.ts';
+import { hasRecovered, rateTone } from '../../../features/health/core/alarm-status.ts';
 
 export type { EnsembleHealth, Verdict } from '../../../core/model/ensemble-health.ts';
 

@@ -1,7 +1,7 @@
 /** Going through many nodes, a bounded number at a time and no faster than the results are read. */
 
 import { onCancel } from '../../../core/base/signal.ts';
-import { noCounts, type WalkCounts } from '../../search/contract.ts';
+import { noCounts, type WalkCounts } from '../../../app/contract/scan.ts';
 import { CancelledError, isAnswer } from '../../../core/model/errors.ts';
 import { visible } from '../../../core/model/visible-text.ts';
 import { joinPath } from '../../../core/model/zpath.ts';

@@ -43,7 +43,7 @@ export function coordinationHandlers(parts: CoordinationParts): HandlersOf<Names
     return {
       signal,
       lenses: (await loadLenses(lensFolder)).lenses,
-      nowMs: sources.files.find(connectionId)?.dataDir?.shown.atMs ?? clock.wallMs(),
+      nowMs: sources.files.find(connectionId)?.pointInTime?.atMs ?? clock.wallMs(),
       // A file has no servers that could tell.
       findPlaces: (sessions, own) =>
         connection === undefined

@@ -16,6 +16,7 @@ import { findingsOf } from './findings.ts';
 import type { Found } from './look.ts';
 import type { NodeReader } from '../../../app/service/scan/nodes.ts';
 import { isServiceFolder } from './places.ts';
+import { openLensReader } from '../../lenses/service/lens-reads.ts';
 
 /** Tells of sessions where their clients are; of a file nobody can. */
 export type FindPlaces = (sessions: readonly bigint[], signal: CancelSignal) => Promise<SessionPlaces>;
@@ -48,7 +49,7 @@ export async function reportOf({ found: all, empty, more }: Findable, parts: Rep
   const outermost = all.filter(({ coordination }) => !covered.has(coordination.path));
   const unspent = reader.remaining;
   const lensRequests = unspent === Infinity ? UNBOUNDED_SEARCH_LENS_REQUESTS_MAX : LENS_REQUESTS_MAX;
-  const lensReader = reader.openLensReader(parts, lensRequests);
+  const lensReader = openLensReader(reader, parts, lensRequests);
   // In an export without ephemeral znodes, every service is empty.
   const services = lensReader.source.hasEphemerals ? emptyServices(outermost, empty) : [];
   const idle = new Set(services.map(({ coordination }) => coordination.path));
@@ -57,7 +58,7 @@ export async function reportOf({ found: all, empty, more }: Findable, parts: Rep
   const dubboRequests =
     Math.min(unspent, owned.filter(isDubboInterface).length * REQUESTS_PER_DUBBO_INTERFACE) +
     (lensRequests - lensReader.requests);
-  const recipes = await resolveDubboServices(owned, reader.openLensReader(parts, dubboRequests));
+  const recipes = await resolveDubboServices(owned, openLensReader(reader, parts, dubboRequests));
   const { at, setting, gap = null } = await locateSessions(recipes, parts);
   const found = recipes
     .map((one): Found => ({ ...one, coordination: placed(one.coordination, at) }))

@@ -17,10 +17,10 @@ import { summariseLogs, tallySession, timeBars } from '../core/summary.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { HandlersOf, Tell } from '../../../app/service/context.ts';
 import type { LocalEnsembles } from '../../local-ensemble/service/local-ensembles.ts';
-import type { Ports } from '../../../app/service/ports.ts';
 import type { Sources } from '../../../app/service/sources/sources.ts';
 import type { OpenDataDir } from './open-data-dir.ts';
 import { planPutBack } from './plan-put-back.ts';
+import { DataDirProvider, type DataDirProviderPorts } from './data-dir-provider.ts';
 
 const PAGE = 200;
 const PARTS_SHOWN_MAX = 50;
@@ -35,7 +35,7 @@ const SINGLE_SERVER: Omit<LabOptions, 'name'> = {
 };
 
 export interface DataDirParts {
-  readonly ports: Pick<Ports, 'transfer'>;
+  readonly ports: DataDirProviderPorts;
   readonly sources: Sources;
   readonly connections: ConnectionsService;
   readonly lab: LocalEnsembles;
@@ -50,8 +50,10 @@ export function dataDirHandlers({
   lab,
   tell,
 }: DataDirParts): HandlersOf<keyof typeof dataDirCommands> {
+  const provider = new DataDirProvider(ports, files);
+  files.registerProvider(provider);
   const of = (connectionId: string): OpenDataDir => {
-    const open = files.find(connectionId)?.dataDir;
+    const open = provider.find(connectionId);
     if (open === undefined) throw new UsageError('UnknownConnection', 'no such data directory is open');
     return open;
   };
@@ -68,7 +70,7 @@ export function dataDirHandlers({
     'dataDir.move': ({ connectionId, wish }, call) =>
       of(connectionId)
         .move(wish, call)
-        .finally(() => files.showDataDir(connectionId, of(connectionId))),
+        .finally(() => provider.showDataDir(connectionId, of(connectionId))),
     'dataDir.changes': ({ connectionId, query }, call) =>
       pageOf(findChanges(of(connectionId).dir, { ...query, back: true }, call)),
     async 'dataDir.life'({ connectionId, path, lastZxid = ZXID_MAX }, call) {
@@ -89,7 +91,7 @@ export function dataDirHandlers({
       if (!ports.transfer.files.isAbsolute(folder))
         throw new UsageError('BadFileName', `${folder} is no absolute path: it has to begin at the root of the disk`);
       const { dir } = of(connectionId);
-      await files.dataDisk.write(folder, await repairedFiles(dir, await newestTree(dir, call)), dir.files.path);
+      await provider.dataDisk.write(folder, await repairedFiles(dir, await newestTree(dir, call)), dir.files.path);
       return null;
     },
     async 'dataDir.startLocal'({ connectionId }, call) {
@@ -100,7 +102,7 @@ export function dataDirHandlers({
       const name = `${files.find(connectionId)?.state.name.slice(0, 60)} ${formatId(zxid)}`;
       const seed = filesOfTree(await treeAt(dir, zxid, call));
       const options = { ...SINGLE_SERVER, name };
-      const { profileId } = await lab.create(options, (directory) => files.dataDisk.seed(directory, seed));
+      const { profileId } = await lab.create(options, (directory) => provider.dataDisk.seed(directory, seed));
       return { profileId };
     },
   };

@@ -7,19 +7,13 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { formatAddress, type HostPort } from '../../../core/model/server-names.ts';
 import { metricsPage } from '../core/exports/metrics-page.ts';
 import { findingOf, tagProduct, type Evidence } from '../core/rules/breaches.ts';
-import { findingText, KEEPER_COMMANDS, WHITELIST } from '../core/messages/wording.ts';
+import { findingText, KEEPER_COMMANDS } from '../core/messages/wording.ts';
+import { WHITELIST } from '../../../app/core/cluster/whitelist.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { listenExclusively } from '../../../platform/network/listen-exclusively.ts';
 import { nodeMessenger, runWithInput } from '../node/node-messenger.ts';
 import { Monitor } from '../service/monitor.ts';
-import {
-  environmentOf,
-  messageOf,
-  Outbox,
-  receiversOf,
-  testReceivers,
-  type Receiver,
-} from '../service/outbox.ts';
+import { environmentOf, messageOf, Outbox, receiversOf, testReceivers, type Receiver } from '../service/outbox.ts';
 import { pause } from '../../../core/tasks/cancel.ts';
 import type { CheckParts } from './check.ts';
 import { FollowOutput } from './follow-output.ts';

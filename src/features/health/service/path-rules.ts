@@ -1,7 +1,7 @@
 /** Looks whether a path rule holds, by the walk of a search. Must hold: bounded in nodes and pace; what was not seen is said. */
 
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
-import { noCounts } from '../../search/contract.ts';
+import { noCounts } from '../../../app/contract/scan.ts';
 import { conditionsOf, type Filter } from '../../../core/filter/filter.ts';
 import { CancelledError, isAnswer, UsageError, ZooError } from '../../../core/model/errors.ts';
 import { nodeName } from '../../../core/model/zpath.ts';

@@ -4,12 +4,17 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.ts';
-import { pickFigures, type Values } from '../core/sampler.ts';
+import type { Values } from '../core/sampler.ts';
+import { pickFigures } from '../../../app/core/cluster/figures.ts';
 import { SECOND } from '../core/units.ts';
 import { mapPooled } from '../../../core/tasks/pool.ts';
 import { askAdmin, askWord, refusedBy, type Asking } from '../../../app/service/server-queries/asking.ts';
 import { clientPortOf, connectionsOf } from '../../../app/service/server-queries/parse-admin.ts';
-import { hasUnreadableConsLine, parseCons, type ClientConnection } from '../../../app/service/server-queries/parse-cons.ts';
+import {
+  hasUnreadableConsLine,
+  parseCons,
+  type ClientConnection,
+} from '../../../app/service/server-queries/parse-cons.ts';
 
 const SERVERS_AT_ONCE_MAX = 16;
 

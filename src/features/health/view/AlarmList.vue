@@ -2,7 +2,7 @@
 /** The alarms: what, since when, why it matters, what to do; and under them what is about to become one. */
 import { computed } from 'vue';
 import type { Alarm, MonitorState } from '../contract.ts';
-import { hasRecovered } from '../../../app/core/cluster/ensemble-status.ts';
+import { hasRecovered } from '../core/alarm-status.ts';
 import type { RuleName } from '../core/rules/rules.ts';
 import { HOUR } from '../core/units.ts';
 import { wordFinding } from './monitoring-text.ts';
@@ -47,8 +47,7 @@ function toggleSilence({ key, silentUntilMs }: Alarm): void {
         :confidence="alarm.confidence"
         :title="title"
         :text="isOver(alarm) ? t('health.alarms.recovered') : why"
-        >{{ title }}
-        <span class="muted since">{{ t('health.alarms.since', when(alarm.sinceMs)) }}</span></FindingRow
+        >{{ title }} <span class="muted since">{{ t('health.alarms.since', when(alarm.sinceMs)) }}</span></FindingRow
       >
       <FindingAdvice :connection-id="state.connectionId" :finding="alarm" :point="alarm.rule" :advice="next">
         <button type="button" class="link" @click="toggleSilence(alarm)">

@@ -3,12 +3,13 @@
 import { Download } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef } from 'vue';
 import { spanCsv, spanJson } from '../core/exports/span-files.ts';
-import { hasRecovered } from '../../../app/core/cluster/ensemble-status.ts';
+import { hasRecovered } from '../core/alarm-status.ts';
 import { findingOf } from '../core/rules/breaches.ts';
 import { parseRules } from '../core/rules/rules-file.ts';
 import { AVAILABILITY_RULES } from '../core/rules/rules.ts';
 import { MINUTE } from '../core/units.ts';
-import { KEEPER_COMMANDS, WHITELIST } from '../core/messages/wording.ts';
+import { KEEPER_COMMANDS } from '../core/messages/wording.ts';
+import { WHITELIST } from '../../../app/core/cluster/whitelist.ts';
 import { wordConfidence, wordFinding } from './monitoring-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -152,12 +153,7 @@ const saving = computed(() =>
       :rules="rules"
       @zoom="zoom = $event"
     />
-    <EmptyState
-      v-else-if="shown && state?.atMs"
-      compact
-      :title="t('health.empty')"
-      :text="t('health.emptyText')"
-    />
+    <EmptyState v-else-if="shown && state?.atMs" compact :title="t('health.empty')" :text="t('health.emptyText')" />
     <template v-if="events.length > 0">
       <h3 class="part part-title">{{ t('health.chart.events') }}</h3>
       <ul class="events selectable">
@@ -177,11 +173,7 @@ const saving = computed(() =>
       <aside v-if="state && connection" class="side" :aria-label="t('health.alarms.title')">
         <header>
           <h3>
-            {{
-              state.alarms.length > 0
-                ? count('health.alarms.count', state.alarms.length)
-                : t('health.alarms.title')
-            }}
+            {{ state.alarms.length > 0 ? count('health.alarms.count', state.alarms.length) : t('health.alarms.title') }}
           </h3>
           <button type="button" class="link" @click="editing = true">{{ t('health.rules.open') }}</button>
         </header>

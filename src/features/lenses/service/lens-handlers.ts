@@ -49,7 +49,7 @@ export function lensHandlers({
   ): Promise<Reader> {
     const source = sources.get(connectionId);
     const connection = connections.find(connectionId);
-    const isPartial = sources.files.find(connectionId)?.dataDir?.shown.precision === 'partial';
+    const isPartial = sources.files.find(connectionId)?.pointInTime?.isPartial === true;
     if (connection === undefined)
       return new Reader({ ...(await fileForLenses(source, signal)), isPartial }, bound, onRequest);
     return new Reader(

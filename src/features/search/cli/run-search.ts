@@ -2,7 +2,7 @@
 
 import { onCancel } from '../../../core/base/signal.ts';
 import { isThere } from '../../../core/client/presence.ts';
-import { noCounts, type WalkCounts } from '../contract.ts';
+import { noCounts, type WalkCounts } from '../../../app/contract/scan.ts';
 import type { Filter } from '../../../core/filter/filter.ts';
 import { rootOf } from '../../../core/filter/matcher.ts';
 import { widerFilter } from '../../../core/filter/offers.ts';

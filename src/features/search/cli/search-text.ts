@@ -1,6 +1,7 @@
 /** What `find` and `du` print. */
 
-import type { Bulk, Hit, SpaceReport, WalkCounts } from '../contract.ts';
+import type { Bulk, Hit, SpaceReport } from '../contract.ts';
+import type { WalkCounts } from '../../../app/contract/scan.ts';
 import type { Filter } from '../../../core/filter/filter.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
 import { visible } from '../../../core/model/visible-text.ts';

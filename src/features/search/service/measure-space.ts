@@ -1,7 +1,8 @@
 /** What fills a tree, by the stats of all its nodes. Must hold: no value is read; memory holds the open folders and the largest few. */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
-import type { Bulk, SpaceReport, Subtree, WalkCounts } from '../contract.ts';
+import type { Bulk, SpaceReport, Subtree } from '../contract.ts';
+import type { WalkCounts } from '../../../app/contract/scan.ts';
 import { nodeName, parentPath } from '../../../core/model/zpath.ts';
 import { isLeft } from '../../../core/transfer/source.ts';
 import { noteUnreadable, visitAll, type Walking } from '../../../app/service/scan/ground.ts';

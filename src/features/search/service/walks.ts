@@ -2,7 +2,8 @@
 
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import type { Params } from '../../../app/contract/contract.ts';
-import { HITS_MAX, noCounts, type Hit } from '../contract.ts';
+import { HITS_MAX, type Hit } from '../contract.ts';
+import { noCounts } from '../../../app/contract/scan.ts';
 import type { TransferSide } from '../../../app/contract/jobs.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
 import { isAnswer, UsageError } from '../../../core/model/errors.ts';
@@ -20,7 +21,6 @@ import { fileGround, liveGround, type Ground, type Walking } from '../../../app/
 import { sessionsOfMachines } from './machines.ts';
 import { measureSpace } from './measure-space.ts';
 import { sampleSpace } from './sample-space.ts';
-import { treeGround } from '../../data-dir/service/tree-ground.ts';
 
 export const WALKS_MAX = 4;
 const PROGRESS_INTERVAL_MS = 150;
@@ -91,7 +91,7 @@ export class Walks {
   async #count(connectionId: string, path: string, signal: CancelSignal): Promise<number | null> {
     const { connections, sources } = this.#parts;
     const file = sources.files.find(connectionId);
-    if (file?.dataDir !== undefined) return file.dataDir.inTurn(({ tree }) => tree.allChildrenNumber(path) + 1);
+    if (file?.pointInTime !== undefined) return file.pointInTime.countNodes(path);
     if (file !== undefined) return path === '/' ? (file.state.source?.nodes ?? null) : null;
     const connection = connections.get(connectionId);
     if ((await connection.client.identifyServer()).features.getAllChildrenNumber !== 'yes') return null;
@@ -115,7 +115,7 @@ export class Walks {
     } = this.#parts;
     return at === undefined
       ? fileGround({ ...files.input(file), edited }, tools, control)
-      : treeGround(await sources.files.pastTree(file, at, control.signal), tools);
+      : (await sources.files.pastTree(file, at, control.signal)).toScanSource();
   }
 
   async #walk<T>(

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** What a walk could not look into: counted and named, never hidden. */
-import type { WalkCounts } from '../contract.ts';
+import type { WalkCounts } from '../../../app/contract/scan.ts';
 import { visible } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';

@@ -2,7 +2,8 @@
 
 import { shallowReactive } from 'vue';
 import type { EventPayload } from '../../../app/contract/contract.ts';
-import { noCounts, type Hit, type WalkCounts } from '../contract.ts';
+import type { Hit } from '../contract.ts';
+import { noCounts, type WalkCounts } from '../../../app/contract/scan.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
 import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';

@@ -1,6 +1,6 @@
 /** What servers have to allow so that they tell of their clients. */
 
-import { WHITELIST } from '../../health/core/messages/wording.ts';
+import { WHITELIST } from '../../../app/core/cluster/whitelist.ts';
 import type { ClientsRound } from './ask-clients.ts';
 
 const FOR_WATCHES = ['wchc', 'wchp'];

@@ -1,7 +1,7 @@
 /** A session is reported as disconnected only if every connection of the ensemble was listed. */
 
 import { describe, expect, test } from 'vitest';
-import { noCounts } from '../../../../src/features/search/contract.ts';
+import { noCounts } from '../../../../src/app/contract/scan.ts';
 import { parseFilter } from '../../../../src/core/filter/parse-filter.ts';
 import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
 import type { AskServer } from '../../../../src/app/service/ports.ts';

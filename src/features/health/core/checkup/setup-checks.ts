@@ -8,7 +8,8 @@ import type { RuleName } from '../rules/rules.ts';
 import { figureOf } from '../sampler.ts';
 import { DAY, HOUR, MINUTE } from '../units.ts';
 import type { PointName } from '../messages/points.ts';
-import { KEEPER_COMMANDS, WHITELIST } from '../messages/wording.ts';
+import { KEEPER_COMMANDS } from '../messages/wording.ts';
+import { WHITELIST } from '../../../../app/core/cluster/whitelist.ts';
 import type { CheckResult, CheckupFacts, ServerDetails } from './facts.ts';
 import { knownFaults } from './known-faults.ts';
 

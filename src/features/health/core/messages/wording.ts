@@ -10,8 +10,6 @@ import { POINTS, REASONS, type PointName } from './points.ts';
 
 export type FindingCode = keyof typeof FINDINGS;
 
-/** The line of zoo.cfg with which servers tell all that is measured and checked, and what the table of sessions needs. */
-export const WHITELIST = '4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs,conf,envi,dirs';
 /** The commands that Health sends to ClickHouse Keeper. All of them only read. */
 export const KEEPER_COMMANDS = 'srvr,mntr,lgif,conf,cons,dirs';
 

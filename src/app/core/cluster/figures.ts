@@ -1,0 +1,33 @@
+/** Selects the `mntr` metrics that are kept in a server's status. */
+
+export const ERRORS = ['digest_mismatches_count', 'unrecoverable_error_count', 'snapshot_error_count'];
+export const SIZES = ['proposal_size', 'client_response_size'];
+export const LATENCIES = ['readlatency', 'updatelatency'];
+const WANTED = [
+  ...ERRORS,
+  ...SIZES.flatMap((name) => [`last_${name}`, `max_${name}`]),
+  ...[...LATENCIES, 'fsynctime', 'snapshottime', 'leader_unavailable_time'].flatMap((name) => [
+    `sum_${name}`,
+    `cnt_${name}`,
+  ]),
+  'watch_count',
+  'approximate_data_size',
+  'open_file_descriptor_count',
+  'max_file_descriptor_count',
+  'stale_sessions_expired',
+  'uptime',
+  'process_cpu_seconds_total',
+];
+
+/** With PrometheusMetricsProvider `mntr` has that one's names: `fsynctime_sum` for `sum_fsynctime`. */
+const prometheusNameOf = (name: string): string => name.replace(/^sum_(.*)/, '$1_sum').replace(/^cnt_(.*)/, '$1_count');
+
+/** The few of a server's hundreds of figures that are used. @param read by the name that mntr has for it */
+export function pickFigures(read: (name: string) => number | null): Record<string, number> {
+  return Object.fromEntries(
+    WANTED.flatMap((name) => {
+      const value = read(name) ?? read(prometheusNameOf(name));
+      return value === null || value < 0 ? [] : [[name, value]];
+    }),
+  );
+}

@@ -1,0 +1,45 @@
+/** The extension point for files other than exports, whose tree can be read at any point in time. */
+
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { LiveSide } from '../../../core/transfer/api.ts';
+import type { ConnectionState } from '../../contract/connections.ts';
+import type { SessionDeeds, TransferNode } from '../../contract/jobs.ts';
+import type { Ground } from '../scan/ground.ts';
+
+export interface OpenFileOptions {
+  readonly signal: CancelSignal;
+  /** Receives the number of znodes that have been read so far. */
+  readonly onNodes: (nodes: number) => void;
+}
+
+/** A feature adds its provider with `OpenedFiles.registerProvider`. */
+export interface SourceProvider {
+  /** Whether this provider opens the path. Any other path is opened as an export. */
+  canOpen(file: string): Promise<boolean>;
+  /** Whether the path is open already. Opening it again then does not count against the limit of open files. */
+  isOpen(file: string): boolean;
+  /** Reads the path and publishes it with `OpenedFiles.publish`. */
+  open(file: string, options: OpenFileOptions): Promise<ConnectionState>;
+  /** Returns the tree at a zxid, or before a session's changes. The path does not have to be open. */
+  readTreeAt(file: string, at: bigint | SessionDeeds, signal: CancelSignal): Promise<HistoricalTree>;
+}
+
+/** The point in time that an open source currently shows. */
+export interface PointInTime {
+  readonly atMs: number;
+  /** Whether some znodes of that time are unknown. */
+  readonly isPartial: boolean;
+  /** Counts the znode and all its descendants. */
+  countNodes(path: string): Promise<number>;
+}
+
+/** A tree at one point in time. It never changes, so jobs and scans can read it at their own pace. */
+export interface HistoricalTree {
+  /** Returns null if the znode does not exist. */
+  readNode(path: string): TransferNode | null;
+  /** @throws UsageError if some znodes of that time are unknown */
+  requireComplete(): void;
+  /** Returns the subtree at `path` in the form that the job engine reads. */
+  toJobSide(path: string): LiveSide;
+  toScanSource(): Ground;
+}

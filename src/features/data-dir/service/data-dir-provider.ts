@@ -1,0 +1,115 @@
+/** Opens data directories as sources of the app, and keeps track of the open ones. */
+
+import type { ConnectionState } from '../../../app/contract/connections.ts';
+import type { SessionDeeds } from '../../../app/contract/jobs.ts';
+import type { Ports } from '../../../app/service/ports.ts';
+import type { OpenedFiles } from '../../../app/service/sources/opened-files.ts';
+import type { HistoricalTree, PointInTime, SourceProvider } from '../../../app/service/sources/source-provider.ts';
+import { newId } from '../../../app/service/util/ids.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { RememberedSessions } from '../../sessions/service/remembered.ts';
+import { DataDir } from '../core/data-dir.ts';
+import { newestTree } from '../core/moments.ts';
+import type { PastTree } from '../core/past-tree.ts';
+import type { DataDisk, ReadWatch } from '../core/ports.ts';
+import { dataDirFacts, dataDirSource } from './data-dir-source.ts';
+import { toHistoricalTree } from './historical-tree.ts';
+import { OpenDataDir, treeFor } from './open-data-dir.ts';
+import { PastSessions } from './past-sessions.ts';
+
+export interface DataDirProviderPorts extends Pick<Ports, 'transfer' | 'clock' | 'random' | 'logger'> {
+  readonly dataDisk?: DataDisk | undefined;
+}
+
+export class DataDirProvider implements SourceProvider {
+  readonly #ports: DataDirProviderPorts;
+  readonly #files: OpenedFiles;
+  /** The open directories, by connection id. */
+  readonly #open = new Map<string, OpenDataDir>();
+
+  constructor(ports: DataDirProviderPorts, files: OpenedFiles) {
+    this.#ports = ports;
+    this.#files = files;
+  }
+
+  /** @throws UsageError BadDataDirectory on a host that reads none */
+  get dataDisk(): DataDisk {
+    if (this.#ports.dataDisk === undefined)
+      throw new UsageError('BadDataDirectory', 'data directories cannot be read here');
+    return this.#ports.dataDisk;
+  }
+
+  find(connectionId: string): OpenDataDir | undefined {
+    return this.#open.get(connectionId);
+  }
+
+  async canOpen(file: string): Promise<boolean> {
+    return (await this.#ports.dataDisk?.recognises(file)) === true;
+  }
+
+  isOpen(file: string): boolean {
+    return this.#dataDirAt(file) !== undefined;
+  }
+
+  /** One that is open is read again in its place: its server may have gone on. */
+  async open(file: string, watch: ReadWatch): Promise<ConnectionState> {
+    const { clock, random, logger, transfer } = this.#ports;
+    const dir = await DataDir.open(await this.dataDisk.open(file, watch.signal), watch.signal);
+    const shown = await newestTree(dir, watch).catch(async (error: unknown) => {
+      await dir.files.close();
+      throw error;
+    });
+    const [formerId, former] = this.#dataDirAt(dir.files.path) ?? [];
+    void former?.dir.files.close();
+    const sessions = new PastSessions(
+      dir,
+      new RememberedSessions({ folder: transfer.sessions, clock, random, logger }),
+    );
+    return this.showDataDir(formerId ?? newId(random), new OpenDataDir(dir, shown, sessions, clock.wallMs()));
+  }
+
+  /** Tells every view at which moment a data directory stands. */
+  showDataDir(connectionId: string, dataDir: OpenDataDir): ConnectionState {
+    this.#open.set(connectionId, dataDir);
+    return this.#files.publish(connectionId, {
+      info: dataDirFacts(dataDir),
+      openedMs: dataDir.openedMs,
+      createSource: (name) => dataDirSource(name, dataDir),
+      pointInTime: trackPointInTime(dataDir),
+      close: () => {
+        void dataDir.dir.files.close();
+        this.#open.delete(connectionId);
+      },
+    });
+  }
+
+  /** @throws as treeFor */
+  async readTreeAt(file: string, at: bigint | SessionDeeds, signal: CancelSignal): Promise<HistoricalTree> {
+    return toHistoricalTree(file, await this.#readPastTree(file, at, signal), this.#ports);
+  }
+
+  async #readPastTree(file: string, at: bigint | SessionDeeds, signal: CancelSignal): Promise<PastTree> {
+    const [, open] = this.#dataDirAt(file) ?? [];
+    if (open !== undefined) return (await open.lend(at, { signal })).past;
+    const files = await this.dataDisk.open(file, signal);
+    return (await treeFor(await DataDir.open(files, signal), at, { signal }).finally(() => files.close())).past;
+  }
+
+  #dataDirAt(file: string): readonly [connectionId: string, dataDir: OpenDataDir] | undefined {
+    return [...this.#open].find(([, { dir }]) => dir.files.path === file);
+  }
+}
+
+/** The properties are getters, because the directory's tree changes whenever the user moves in time. */
+function trackPointInTime(dataDir: OpenDataDir): PointInTime {
+  return {
+    get atMs() {
+      return dataDir.shown.atMs;
+    },
+    get isPartial() {
+      return dataDir.shown.precision === 'partial';
+    },
+    countNodes: (path) => dataDir.inTurn(({ tree }) => tree.allChildrenNumber(path) + 1),
+  };
+}
