@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { canDo, COMMAND_IDS, commandRow, menuGroups } from '../../../src/app/view/base/commands.ts';
 import { KEY_BINDINGS } from '../../../src/app/view/base/key-bindings.ts';
 import { closeTab, isView, NO_TABS, openTab } from '../../../src/app/view/base/tab-set.ts';
-import { VIEWS, viewsOf } from '../../../src/app/view/components/workbench/views.ts';
+import { VIEWS, viewsOf } from '../../../src/app/view/base/views.ts';
 import { nameOfCommand } from '../../../src/app/view/i18n/command-name.ts';
 import { i18n } from '../../../src/app/view/i18n/i18n.ts';
 

@@ -6,7 +6,7 @@ import type { Coordination } from '../../../src/features/coordination/contract.t
 import type { Inhabitant } from '../../../src/features/overview/contract.ts';
 import { useHealthText } from '../../../src/app/view/components/status/use-health-text.ts';
 import { heldForGood } from '../../../src/features/overview/view/odd-holders.ts';
-import { viewCounts } from '../../../src/app/view/components/workbench/view-counts.ts';
+import { viewCounts } from '../../../src/features/overview/view/view-counts.ts';
 import { newsAfter, sessionsAt } from '../../../src/features/overview/view/store.ts';
 
 const locks = (held: number | null, ephemeral = true): Inhabitant => ({

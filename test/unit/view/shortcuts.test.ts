@@ -10,7 +10,7 @@ import {
   showKeys,
   type KeyPress,
 } from '../../../src/app/view/base/key-bindings.ts';
-import { VIEWS } from '../../../src/app/view/components/workbench/views.ts';
+import { VIEWS } from '../../../src/app/view/base/views.ts';
 
 const BINDINGS = [...KEY_BINDINGS, ...Object.values(VIEWS).map(({ keys = [] }) => ({ keys, scope: 'global' }))];
 const listKeys = (mac: boolean): string[] => BINDINGS.flatMap(({ keys }) => keysOnPlatform(keys, mac));

@@ -24,12 +24,12 @@ import {
   Users,
 } from '@lucide/vue';
 import { defineAsyncComponent, type Component } from 'vue';
-import type { ConnectionState } from '../../../contract/connections.ts';
-import { useConfigurationStore } from '../../../../features/configuration/view/store.ts';
-import { placeOf, useLensesStore } from '../../../../features/lenses/view/store.ts';
-import { showing, VIEW_NAMES, type CommandId, type ViewName } from '../../i18n/command-name.ts';
-import { labOf } from '../../../../features/lab/view/lab-of.ts';
-import { mayPractise } from '../../../../features/playground/view/may-practise.ts';
+import type { ConnectionState } from '../../contract/connections.ts';
+import { useConfigurationStore } from '../../../features/configuration/view/store.ts';
+import { placeOf, useLensesStore } from '../../../features/lenses/view/store.ts';
+import { showing, VIEW_NAMES, type CommandId, type ViewName } from '../i18n/command-name.ts';
+import { labOf } from '../../../features/lab/view/lab-of.ts';
+import { mayPractise } from '../../../features/playground/view/may-practise.ts';
 
 export interface ViewRow {
   readonly icon: Component;
@@ -56,62 +56,62 @@ export const VIEWS: Readonly<Record<ViewName, ViewRow>> = {
     icon: Gauge,
     place: 'tab',
     when: (state) => hasServers(state) || isDataDir(state),
-    component: defineAsyncComponent(() => import('./HomeView.vue')),
+    component: defineAsyncComponent(() => import('../components/workbench/HomeView.vue')),
   },
   search: {
     icon: Search,
     place: 'tab',
     // Microsoft Pinyin uses Ctrl+Shift+F to switch between simplified and traditional characters.
     keys: ['Mod+Shift+F', 'Mod+Alt+S'],
-    component: defineAsyncComponent(() => import('../../../../features/search/view/SearchView.vue')),
+    component: defineAsyncComponent(() => import('../../../features/search/view/SearchView.vue')),
   },
   lab: {
     icon: Microscope,
     place: 'tab',
-    component: defineAsyncComponent(() => import('../../../../features/lab/view/LabView.vue')),
+    component: defineAsyncComponent(() => import('../../../features/lab/view/LabView.vue')),
     when: (state) => labOf(state) !== undefined,
   },
   health: {
     icon: ChartLine,
     place: 'tab',
     when: hasServers,
-    component: defineAsyncComponent(() => import('../../../../features/health/view/HealthView.vue')),
+    component: defineAsyncComponent(() => import('../../../features/health/view/HealthView.vue')),
   },
   changes: {
     icon: Clock,
     place: 'tab',
     when: isDataDir,
-    component: defineAsyncComponent(() => import('../../../../features/data-dir/view/ChangesView.vue')),
+    component: defineAsyncComponent(() => import('../../../features/data-dir/view/ChangesView.vue')),
   },
   sessions: {
     icon: Users,
     place: 'tab',
     when: hasServers,
-    component: defineAsyncComponent(() => import('../../../../features/sessions/view/SessionsView.vue')),
+    component: defineAsyncComponent(() => import('../../../features/sessions/view/SessionsView.vue')),
   },
-  locks: { icon: Lock, place: 'tab', component: defineAsyncComponent(() => import('../../../../features/coordination/view/locks/LocksView.vue')) },
+  locks: { icon: Lock, place: 'tab', component: defineAsyncComponent(() => import('../../../features/coordination/view/locks/LocksView.vue')) },
   services: {
     icon: Server,
     place: 'tab',
-    component: defineAsyncComponent(() => import('../../../../features/coordination/view/services/ServicesView.vue')),
+    component: defineAsyncComponent(() => import('../../../features/coordination/view/services/ServicesView.vue')),
   },
   configuration: {
     icon: SlidersHorizontal,
     place: 'tab',
-    component: defineAsyncComponent(() => import('../../../../features/configuration/view/ConfigurationView.vue')),
+    component: defineAsyncComponent(() => import('../../../features/configuration/view/ConfigurationView.vue')),
     found: (connectionId) =>
       useConfigurationStore().places(connectionId).length > 0 ||
       useConfigurationStore().firstPlace(connectionId) !== null,
   },
-  space: { icon: ChartPie, place: 'tab', component: defineAsyncComponent(() => import('../../../../features/search/view/space/SpaceView.vue')) },
+  space: { icon: ChartPie, place: 'tab', component: defineAsyncComponent(() => import('../../../features/search/view/space/SpaceView.vue')) },
   products: {
     // Above the tree stand the products themselves.
     icon: Share2,
     place: 'tab',
     found: () => false,
-    component: defineAsyncComponent(() => import('../../../../features/lenses/view/ProductsView.vue')),
+    component: defineAsyncComponent(() => import('../../../features/lenses/view/ProductsView.vue')),
     each: {
-      component: defineAsyncComponent(() => import('../../../../features/lenses/view/ProductView.vue')),
+      component: defineAsyncComponent(() => import('../../../features/lenses/view/ProductView.vue')),
       title: (connectionId, subject) => useLensesStore().titleOf(connectionId, placeOf(subject)),
     },
   },
@@ -120,38 +120,38 @@ export const VIEWS: Readonly<Record<ViewName, ViewRow>> = {
     place: 'tab',
     when: mayPractise,
     found: () => false,
-    component: defineAsyncComponent(() => import('../../../../features/comparisons/view/ComparisonsView.vue')),
+    component: defineAsyncComponent(() => import('../../../features/comparisons/view/ComparisonsView.vue')),
   },
   feed: {
     icon: Activity,
     place: 'panel',
     when: hasServers,
-    component: defineAsyncComponent(() => import('../panels/FeedPanel.vue')),
+    component: defineAsyncComponent(() => import('../components/panels/FeedPanel.vue')),
   },
   cluster: {
     icon: Network,
     place: 'panel',
     when: hasServers,
-    component: defineAsyncComponent(() => import('../panels/ClusterPanel.vue')),
+    component: defineAsyncComponent(() => import('../components/panels/ClusterPanel.vue')),
   },
   requests: {
     icon: ScrollText,
     place: 'panel',
     when: hasServers,
-    component: defineAsyncComponent(() => import('../panels/RequestsPanel.vue')),
+    component: defineAsyncComponent(() => import('../components/panels/RequestsPanel.vue')),
   },
   console: {
     icon: Terminal,
     place: 'panel',
     keys: ['Mod+Shift+Y'],
     when: hasServers,
-    component: defineAsyncComponent(() => import('../../../../features/console/view/ConsolePanel.vue')),
+    component: defineAsyncComponent(() => import('../../../features/console/view/ConsolePanel.vue')),
   },
   practice: {
     icon: FlaskConical,
     place: 'panel',
     when: mayPractise,
-    component: defineAsyncComponent(() => import('../../../../features/playground/view/PracticePanel.vue')),
+    component: defineAsyncComponent(() => import('../../../features/playground/view/PracticePanel.vue')),
   },
 };
 

@@ -17,7 +17,7 @@ import SessionBanner from '../components/workbench/SessionBanner.vue';
 import StatusBar from '../components/workbench/StatusBar.vue';
 import { useEndSession } from '../components/workbench/use-end-session.ts';
 import ViewList from '../components/workbench/ViewList.vue';
-import { viewsOf } from '../components/workbench/views.ts';
+import { viewsOf } from '../base/views.ts';
 import UnreachedView from '../components/connection/UnreachedView.vue';
 import { useUnreached } from '../components/connection/use-unreached.ts';
 import { useText } from '../i18n/use-text.ts';

@@ -1,9 +1,9 @@
 /** The figures beside the names of views, from whatever was read last: nothing is read for their sake. Pure. */
 
-import { isWithin } from '../../../../core/model/zpath.ts';
-import type { CoordinationReport } from '../../../../features/coordination/view/store.ts';
-import type { OverviewFacts } from '../../../../features/overview/view/store.ts';
-import { groupOf } from '../../../../features/coordination/view/locks/lock-rows.ts';
+import { isWithin } from '../../../core/model/zpath.ts';
+import type { CoordinationReport } from '../../coordination/view/store.ts';
+import type { OverviewFacts } from './store.ts';
+import { groupOf } from '../../coordination/view/locks/lock-rows.ts';
 
 /** 0: none, or not known. */
 export interface ViewCounts {

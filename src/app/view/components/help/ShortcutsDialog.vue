@@ -7,7 +7,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { isMac } from '../../stores/commands.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
-import { viewsOf } from '../workbench/views.ts';
+import { viewsOf } from '../../base/views.ts';
 
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();

@@ -10,7 +10,7 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
 import NodeTabs from './NodeTabs.vue';
-import { HOME_VIEW, VIEWS, viewsOf } from './views.ts';
+import { HOME_VIEW, VIEWS, viewsOf } from '../../base/views.ts';
 
 /** This many stay as they are when another tab is chosen. */
 const KEPT_MAX = 12;

@@ -15,7 +15,7 @@ import ContextMenu from '../base/ContextMenu.vue';
 import NodeName from '../base/NodeName.vue';
 import type { MenuItem } from '../base/menu-item.ts';
 import { useCommand } from '../base/use-command.ts';
-import { VIEWS } from './views.ts';
+import { VIEWS } from '../../base/views.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();

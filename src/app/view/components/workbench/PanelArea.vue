@@ -9,7 +9,7 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import IconButton from '../base/IconButton.vue';
 import Tabs from '../base/Tabs.vue';
-import { viewsOf } from './views.ts';
+import { viewsOf } from '../../base/views.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();

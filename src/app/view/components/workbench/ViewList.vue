@@ -13,8 +13,8 @@ import { countConnectedSessions, useOverviewStore } from '../../../../features/o
 import { useSessionsStore } from '../../../../features/sessions/view/store.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import { useProductRows } from '../../../../features/lenses/view/use-product-rows.ts';
-import { viewCounts } from './view-counts.ts';
-import { HOME_VIEW, VIEWS, viewsOf } from './views.ts';
+import { viewCounts } from '../../../../features/overview/view/view-counts.ts';
+import { HOME_VIEW, VIEWS, viewsOf } from '../../base/views.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const { t, count } = useText();
