@@ -105,7 +105,8 @@ const inTypeScript = {
     'error',
     { fixStyle: 'separate-type-imports', disallowTypeAnnotations: false },
   ],
-  '@typescript-eslint/no-empty-object-type': 'error',
+  // Declaration merging needs empty interfaces that extend one type.
+  '@typescript-eslint/no-empty-object-type': ['error', { allowInterfaces: 'with-single-extends' }],
   '@typescript-eslint/no-explicit-any': 'error',
   '@typescript-eslint/no-import-type-side-effects': 'error',
   '@typescript-eslint/no-namespace': 'error',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../src/core/base/text.ts';
-import { COMMANDS, EVENTS, type CommandName, type EventName } from '../../src/app/contract/contract.ts';
+import type { CommandName, EventName } from '../../src/app/contract/contract.ts';
 import { PRACTICE_CLIENTS } from '../../src/features/playground/contract.ts';
 import { createDispatcher } from '../../src/app/node/dispatcher.ts';
 import type { Handlers } from '../../src/app/service/context.ts';
@@ -11,6 +11,8 @@ import * as v from 'valibot';
 import { labOptions } from '../support/lab-options.ts';
 import { settle } from '../unit/services/fake-clock.ts';
 import { createHarness, draftOf, text } from '../unit/services/harness.ts';
+
+const { commands: COMMANDS, eventSchemas: EVENTS } = createHarness().services;
 
 const failureOf = (outcome: unknown): unknown => (outcome as { failure: unknown }).failure;
 
@@ -245,21 +247,21 @@ describe('events', () => {
     const names = new Set(h.events.map(({ name }) => name));
     const missing = (Object.keys(EVENTS) as EventName[]).filter((name) => !names.has(name));
     // Nothing is damaged, monitored, searched or tried here, no way to a server asks anything, and no window is there.
-    expect(missing).toEqual([
+    expect(missing.toSorted()).toEqual([
       'app.notice',
-      'console.output',
       'comparisons.race',
+      'console.output',
+      'coordination.progress',
+      'dataDir.progress',
       'health.changed',
       'health.news',
-      'coordination.progress',
       'lenses.progress',
-      'walk.progress',
-      'dataDir.progress',
       'playground.changed',
       'questions.changed',
+      'walk.progress',
       'window.arrived',
-      'window.closing',
       'window.chosen',
+      'window.closing',
     ]);
     stop();
     const count = seen.length;

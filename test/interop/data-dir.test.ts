@@ -77,9 +77,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], "a server's files", () => {
   }, 120_000);
 
   it('undo what one session did, and leave what others did', async () => {
-    await using app = startApp();
+    await using app = startApp(undefined, undefined, undefined, undefined, undefined, appDataDisk(home));
     owner = await readyClient(group.connectString);
-    Object.assign(app.ports, { dataDisk: appDataDisk(home) });
     const targetId = await app.open(`${group.connectString}/app`);
     const { connectionId } = await app.call('connections.openFile', { file: data });
     const work = await app.call('dataDir.planPutBack', {

@@ -2,14 +2,7 @@
 
 import * as v from 'valibot';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../src/app/contract/connections.ts';
-import {
-  COMMANDS,
-  type CommandName,
-  type EventName,
-  type EventPayload,
-  type Params,
-  type Result,
-} from '../../src/app/contract/contract.ts';
+import type { CommandName, EventName, EventPayload, Params, Result } from '../../src/app/contract/contract.ts';
 import type { Failure } from '../../src/app/contract/shapes.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { CONFIG_PATH } from '../../src/core/model/zpath.ts';
@@ -23,16 +16,18 @@ import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
 import { nodeResolver } from '../../src/platform/network/node-resolver.ts';
 import { nodeTransport } from '../../src/platform/network/node-transport.ts';
 import { nodeWays } from '../../src/platform/routes/node-way.ts';
-import type { LocalServers, Ports, TransferPorts } from '../../src/app/service/ports.ts';
-import { createServices, type Services } from '../../src/app/service/services.ts';
+import type { LocalServers } from '../../src/features/local-ensemble/service/ports.ts';
+import type { Store, TransferPorts } from '../../src/app/service/ports.ts';
+import type { Services } from '../../src/app/service/services.ts';
 import { readFile } from 'node:fs/promises';
 import { memoryTransfer } from '../unit/services/memory-logs.ts';
 import { fakeLocalServers, memorySecrets, memoryStore } from '../unit/services/harness.ts';
+import { createTestServices, type TestPorts } from '../support/features.ts';
 
 export interface RealApp {
   readonly services: Services;
   readonly dispatcher: Dispatcher;
-  readonly ports: Ports;
+  readonly ports: TestPorts;
   call<N extends CommandName>(name: N, params: Params<N>): Promise<Result<N>>;
   fail<N extends CommandName>(name: N, params: Params<N>): Promise<Failure>;
   told<N extends EventName>(name: N): EventPayload<N>[];
@@ -63,14 +58,15 @@ export async function until<T>(what: string, ask: () => T | Promise<T>, timeoutM
 export function startApp(
   localServers: LocalServers = fakeLocalServers(),
   transfer: TransferPorts = memoryTransfer(),
-  openStore?: Ports['openStore'],
-  openWay?: Ports['openWay'],
-  monitoring?: Ports['monitoring'],
+  openStore?: TestPorts['openStore'],
+  openWay?: TestPorts['openWay'],
+  monitoring?: TestPorts['monitoring'],
+  dataDisk?: TestPorts['dataDisk'],
 ): RealApp {
-  const stores = { profiles: memoryStore(), settings: memoryStore(), lab: memoryStore() };
-  const ports: Ports = {
+  const stores: Record<string, Store> = {};
+  const ports: TestPorts = {
     app: { version: '0.0.0', host: 'web', platform: process.platform, serversMayStay: true, zstd: true },
-    openStore: openStore ?? ((name) => stores[name]),
+    openStore: openStore ?? ((name) => (stores[name] ??= memoryStore())),
     secrets: memorySecrets(),
     localServers,
     transport: nodeTransport({ random: nodeRandom }),
@@ -84,10 +80,12 @@ export function startApp(
     random: nodeRandom,
     logger: silentLogger,
     transfer,
+    sessionsFolder: memoryTransfer().sessions,
+    ...(dataDisk && { dataDisk }),
     ...(monitoring && { monitoring }),
     readResource: (name) => readFile(new URL(`../../resources/${name}`, import.meta.url), 'utf8'),
   };
-  const services = createServices(ports);
+  const services = createTestServices(ports);
   const dispatcher = createDispatcher(services);
   const events: { name: string; payload: unknown }[] = [];
   dispatcher.onEvent((name, payload) => events.push({ name, payload }));
@@ -103,7 +101,7 @@ export function startApp(
     async call<N extends CommandName>(name: N, params: Params<N>) {
       const outcome = await dispatcher.call(`call-${++calls}`, name, params);
       if (!outcome.ok) throw new Error(`${name} failed: ${outcome.failure.code}: ${outcome.failure.message}`);
-      return v.parse(COMMANDS[name].result as never, outcome.value) as Result<N>;
+      return v.parse(services.commands[name].result as never, outcome.value) as Result<N>;
     },
     async fail(name, params) {
       const outcome = await dispatcher.call(`call-${++calls}`, name, params);

@@ -105,7 +105,7 @@ test('a server that an earlier release made, in the directory itself, still open
       value: { schema: 1, servers: [{ labId: 'old', name: 'of old', dir, profileId: '' }] },
     }),
   };
-  await using later = startApp(builtLocalServers(directory), undefined, (name) => stores[name]);
+  await using later = startApp(builtLocalServers(directory), undefined, (name) => stores[name as keyof typeof stores]);
   expect(await later.call('localEnsemble.list', {})).toMatchObject([
     { name: 'of old', state: 'stopped', connectString: `127.0.0.1:${port}` },
   ]);

@@ -24,6 +24,7 @@ import { memoryPair } from '../../src/app/view/api/memory-link.ts';
 import { embeddedEntry } from '../support/embedded.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { until } from './services-app.ts';
+import { BACKEND_FEATURES } from '../../src/hosts/features.ts';
 
 const samples = (commit: string): string => join(import.meta.dirname, '../vectors/stored', commit);
 
@@ -45,7 +46,14 @@ describe('stored by commit 55e0064', () => {
     for (const file of naming)
       writeFileSync(join(home, file), readFileSync(join(home, file), 'utf8').replaceAll(WAS, home));
     const files = { ...appFiles(import.meta.dirname), serverEntry: embeddedEntry() };
-    app = await composeApp({ host: 'web', files, dataDirectory: home, secrets: memorySecrets(), logger: silentLogger });
+    app = await composeApp({
+      host: 'web',
+      features: BACKEND_FEATURES,
+      files,
+      dataDirectory: home,
+      secrets: memorySecrets(),
+      logger: silentLogger,
+    });
     const { link, host } = memoryPair();
     serveView(host, app.openDoor, silentLogger);
     api = createApi(link);

@@ -14,13 +14,14 @@ import { StandaloneServer } from '../../src/server/server.ts';
 import { createDispatcher } from '../../src/app/node/dispatcher.ts';
 import { nodeDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
-import type { LogFolder, Ports } from '../../src/app/service/ports.ts';
-import { createServices, type Services } from '../../src/app/service/services.ts';
+import type { LogFolder } from '../../src/app/service/ports.ts';
+import type { Services } from '../../src/app/service/services.ts';
 import { FakeClock, settle } from '../unit/client/fake-clock.ts';
 import { createHarness } from '../unit/services/harness.ts';
 import { memoryLogs, type MemoryLogs } from '../unit/services/memory-logs.ts';
 import type { Accept } from './sim-client.ts';
 import { SimDisk } from './sim-disk.ts';
+import { createTestServices, type TestPorts } from '../support/features.ts';
 
 const ZOO_CFG = [
   'tickTime=2000',
@@ -56,11 +57,11 @@ export class WeekWorld {
   #serial = 0;
 
   constructor() {
-    const fakes: { -readonly [Name in keyof Ports]: Ports[Name] } = { ...createHarness().ports };
+    const fakes: { -readonly [Name in keyof TestPorts]: TestPorts[Name] } = { ...createHarness().ports };
     delete fakes.openClient;
     delete fakes.askServer;
     delete fakes.askAdmin;
-    this.services = createServices({
+    this.services = createTestServices({
       ...fakes,
       clock: this.clock,
       logger: { ...silentLogger, log: (level, text) => void (level === 'error' && this.errors.push(text)) },
@@ -69,8 +70,8 @@ export class WeekWorld {
         ...fakes.transfer,
         jobs: this.#folder('jobs'),
         history: this.#folder('history'),
-        sessions: this.#folder('sessions'),
       },
+      sessionsFolder: this.#folder('sessions'),
       monitoring: {
         folder: this.#folder('health'),
         messenger: { post: () => Promise.resolve({ status: 200, body: '' }), hmacSha256: () => '', run: settle },

@@ -5,7 +5,7 @@ import type { LabOptions } from '../../src/features/local-ensemble/contract.ts';
 import { appFiles } from '../../src/app/node/app-files.ts';
 import { guardOf } from '../../src/features/local-ensemble/node/guard-command.ts';
 import { localServers } from '../../src/features/local-ensemble/node/local-servers.ts';
-import type { LocalServers } from '../../src/app/service/ports.ts';
+import type { LocalServers } from '../../src/features/local-ensemble/service/ports.ts';
 import { embeddedEntry } from './embedded.ts';
 
 /** One embedded server alone, on any port, without a sample tree, that ends with the app. */

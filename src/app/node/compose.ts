@@ -5,23 +5,18 @@
  */
 
 import { setMaxListeners } from 'node:events';
-import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Logger } from '../../core/base/logger.ts';
 import type { Access } from '../contract/access.ts';
 import type { ProfileEnvironment } from '../contract/connections.ts';
 import { CancelledError, UsageError } from '../../core/model/errors.ts';
-import { nodeConsoleMachine } from '../../features/console/node/console-machine.ts';
 import { homeFolder } from '../../platform/files/home-folder.ts';
 import { takeInstanceLock } from '../../platform/files/instance-lock.ts';
 import { nodeKerberos } from '../../platform/kerberos/node-kerberos.ts';
-import { lensFolder } from '../../features/lenses/node/lens-folder.ts';
-import { nodeLockStore } from '../../features/comparisons/node/lock-stores.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
 import { nodeDigests } from '../../platform/runtime/node-digests.ts';
 import { nodeHash } from '../../platform/runtime/node-hash.ts';
-import { nodeMessenger } from '../../features/health/node/node-messenger.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
 import { nodeResolver } from '../../platform/network/node-resolver.ts';
 import { nodeStore } from '../../platform/files/node-store.ts';
@@ -38,17 +33,14 @@ import type { AccessSecrets, AppFacts, ExportFiles, HostWindow, Ports, SecretSto
 import type { StartChoice } from '../service/shell/app-service.ts';
 import type { WindowDesk } from '../service/shell/window-desk.ts';
 import { createServices, type Services } from '../service/services.ts';
-import { appDataDisk } from '../../features/data-dir/node/app-data-disk.ts';
 import type { AppFiles } from './app-files.ts';
 import { createDispatcher } from './dispatcher.ts';
-import { guardOf } from '../../features/local-ensemble/node/guard-command.ts';
-import { localServers } from '../../features/local-ensemble/node/local-servers.ts';
-import { startSampleClients } from '../../features/local-ensemble/node/sample-clients.ts';
-import { stageMachine } from '../../features/lab/node/stage-machine.ts';
+import type { NodeContext, NodeFeature } from './features.ts';
 import type { OpenDoor } from './view-session.ts';
 
 export interface AppOptions {
   readonly host: AppFacts['host'];
+  readonly features: readonly NodeFeature[];
   readonly files: AppFiles;
   readonly dataDirectory: string;
   readonly secrets: SecretStore;
@@ -115,7 +107,11 @@ export async function composeApp(options: AppOptions): Promise<App> {
   installNodeText();
   // One call may have hundreds of requests under way, each listening to its signal; Node suspects a leak above 10.
   setMaxListeners(SIGNAL_LISTENERS_MAX);
-  const services = createServices(portsOf(options));
+  const context: NodeContext = { ...options, exportFolder: exportFolder() };
+  const services = createServices(
+    portsOf(options),
+    options.features.map((createFeature) => createFeature(context)),
+  );
   let closing: Promise<void> | null = null;
   return {
     openDoor: () => createDispatcher(services),
@@ -135,8 +131,6 @@ export async function composeApp(options: AppOptions): Promise<App> {
 const mayStay = (env: Readonly<Record<string, string | undefined>>): boolean => (env['APPIMAGE'] ?? '') === '';
 
 function portsOf({ host, files, dataDirectory, secrets, logger, serverEnv, chooseFile, window }: AppOptions): Ports {
-  // With that variable Node reads all its certificates before anything else, and these processes call nobody who has one.
-  const localEnv = { ...serverEnv, NODE_EXTRA_CA_CERTS: '' };
   return {
     app: {
       version: files.version,
@@ -147,46 +141,24 @@ function portsOf({ host, files, dataDirectory, secrets, logger, serverEnv, choos
     },
     openStore: (name) => nodeStore(join(dataDirectory, `${name}.json`)),
     secrets,
-    localServers: localServers({
-      directory: join(dataDirectory, 'servers'),
-      command: process.execPath,
-      entry: files.serverEntry,
-      env: localEnv,
-      guard: guardOf(files.cliEntry, localEnv),
-      guardDirectory: dataDirectory,
-      onGuardLost: () =>
-        logger.log(
-          'warn',
-          'the process that ends the local servers when this one is killed could not be started: then they would go on',
-        ),
-    }),
-    stageMachine,
-    startSampleClients: (connectString) => startSampleClients(files.cliEntry, localEnv, connectString),
     transport: nodeTransport({ random: nodeRandom }),
     openWay: nodeWays({ random: nodeRandom, openTunnel: sshTunnels(sshHost(dataDirectory, serverEnv)) }),
-    openLockStore: nodeLockStore,
-    consoleMachine: nodeConsoleMachine({ dataDirectory, folder: exportFolder(), confined: host === 'web' }),
     kerberos: nodeKerberos(files.root),
     kubernetes: kubectlLookups,
     home: homeFolder,
-    lensFolder: lensFolder(dataDirectory),
     resolver: nodeResolver(),
     hash: nodeHash,
     digests: nodeDigests,
     clock: nodeClock,
     random: nodeRandom,
     logger,
-    dataDisk: appDataDisk(dataDirectory),
     transfer: {
       tools: nodeTransferTools,
       files: nodeExportFiles(exportFolder(), chooseFile),
       jobs: nodeLogFolder(join(dataDirectory, 'jobs')),
       history: nodeLogFolder(join(dataDirectory, 'history')),
-      sessions: nodeLogFolder(join(dataDirectory, 'sessions')),
     },
-    monitoring: { folder: nodeLogFolder(join(dataDirectory, 'health')), messenger: nodeMessenger(dataDirectory) },
     ...(window === undefined ? {} : { window }),
-    readResource: (name) => readFile(join(files.resources, name), 'utf8'),
   };
 }
 

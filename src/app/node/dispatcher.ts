@@ -6,7 +6,7 @@
 
 import { setMaxListeners } from 'node:events';
 import * as v from 'valibot';
-import { COMMANDS, type CommandName, type Params } from '../contract/contract.ts';
+import type { CommandName, Params } from '../contract/contract.ts';
 import type { Command } from '../contract/define.ts';
 import type { Failure } from '../contract/shapes.ts';
 import type { CallOutcome } from '../contract/wire-api.ts';
@@ -82,8 +82,9 @@ export function createDispatcher(services: Services, options: DispatcherOptions 
 
 /** Why a call is not let through, or null. Reads nothing of the params but the id of the connection. */
 function authorise(services: Services, name: string, params: unknown): Failure | null {
-  if (!Object.hasOwn(COMMANDS, name)) return makeFailure('usage', 'UnknownCommand', `there is no command ${name}`);
-  const { access } = COMMANDS[name as CommandName];
+  if (!Object.hasOwn(services.commands, name))
+    return makeFailure('usage', 'UnknownCommand', `there is no command ${name}`);
+  const { access } = services.commands[name as CommandName];
   if (access !== 'write') return null;
   const connectionId = connectionIdOf(params);
   if (connectionId === null) return makeFailure('usage', 'InvalidParams', 'connectionId: a write names its connection');
@@ -99,7 +100,8 @@ async function carryOut(
   params: unknown,
   context: CallContext,
 ): Promise<CallOutcome> {
-  const checked = v.safeParse((COMMANDS[name] as Command).params, params);
+  const command: Command = services.commands[name];
+  const checked = v.safeParse(command.params, params);
   if (!checked.success) {
     const [issue] = checked.issues;
     const field = v.getDotPath(issue) ?? 'params';
@@ -110,7 +112,7 @@ async function carryOut(
     const handler = services.handlers[name] as Handler<CommandName>;
     return { ok: true, value: await handler(checked.output as Params<typeof name>, context) };
   } catch (error) {
-    const failure = asOf(name, toFailure(error, pathOf(params)));
+    const failure = asOf(command, toFailure(error, pathOf(params)));
     if (failure.kind === 'bug') services.logger.log('error', `${name} failed by a bug: ${failure.message}`, { error });
     return { ok: false, failure };
   }
@@ -145,7 +147,7 @@ function createCaller(): { readonly caller: Caller; readonly gone: () => void } 
 }
 
 /** What only reads has no effect that somebody would have to look for. */
-function asOf(name: CommandName, failure: Failure): Failure {
-  const isRead = COMMANDS[name].access === 'read' && failure.hint === 'hint.lookThenRetry';
+function asOf(command: Command, failure: Failure): Failure {
+  const isRead = command.access === 'read' && failure.hint === 'hint.lookThenRetry';
   return isRead ? { ...failure, hint: 'hint.retry', retrySafe: true } : failure;
 }

@@ -1,5 +1,6 @@
-/** Who answers which calls of the contract. A capability that has nothing to close needs only its line here. */
+/** The handlers of the app's own calls. Features add theirs through `defineFeature`. */
 
+import type { APP_COMMANDS } from '../contract/contract.ts';
 import type { IdentityParts } from './acl/identities.ts';
 import { aclEditorHandlers } from './acl/acl-editor-handlers.ts';
 import { aclHandlers } from './acl/acl-service.ts';
@@ -8,22 +9,11 @@ import { appHandlers, type StartChoice, type SettingsService } from './shell/app
 import type { Notices } from './shell/notices.ts';
 import type { createWindowDesk } from './shell/window-desk.ts';
 import { clusterHandlers, type ClusterService } from './cluster/cluster-service.ts';
-import { comparisonHandlers } from '../../features/comparisons/service/comparison-handlers.ts';
-import { configurationHandlers } from '../../features/configuration/service/configuration-handlers.ts';
 import { connectionHandlers, type ConnectionsService } from './connections/connections-service.ts';
-import type { Consoles } from '../../features/console/service/panel/console-handlers.ts';
-import type { Handlers, Tell } from './context.ts';
-import { dataDirHandlers } from '../../features/data-dir/service/data-dir-handlers.ts';
+import type { HandlersOf, Tell } from './context.ts';
 import { historyHandlers } from './history/history-handlers.ts';
 import type { Journal } from './history/journal.ts';
 import { createKept } from './history/keep.ts';
-import { localEnsembleHandlers } from '../../features/local-ensemble/service/local-ensemble-handlers.ts';
-import type { LocalEnsembles } from '../../features/local-ensemble/service/local-ensembles.ts';
-import { coordinationHandlers } from '../../features/coordination/service/coordination-handlers.ts';
-import type { MonitoringService } from '../../features/health/service/monitoring-service.ts';
-import { overviewHandlers } from '../../features/overview/service/overview-handlers.ts';
-import { lensHandlers } from '../../features/lenses/service/lens-handlers.ts';
-import { manyHandlers } from '../../features/bulk-edit/service/many-handlers.ts';
 import { createDeletions } from './nodes/deletions.ts';
 import { createNodeHandlers } from './nodes/create-handlers.ts';
 import { nodeHandlers } from './nodes/nodes-service.ts';
@@ -34,11 +24,7 @@ import { accessLookupHandlers } from './connection-test/access-lookups.ts';
 import { connectionFileHandlers } from './profiles/files/handlers.ts';
 import type { Needs } from './profiles/needs.ts';
 import { profileHandlers, type ProfilesService } from './profiles/profiles-service.ts';
-import type { PracticeService } from '../../features/playground/service/practice-service.ts';
 import { questionHandlers, type QuestionsService } from './questions/questions-service.ts';
-import { quotaHandlers } from '../../features/quotas/service/quota-handlers.ts';
-import { Walks } from '../../features/search/service/walks.ts';
-import { sessionHandlers } from '../../features/sessions/service/sessions-service.ts';
 import { type Sources, sourceHandlers } from './sources/sources.ts';
 import { transferHandlers } from './jobs/handlers.ts';
 import type { TransferService } from './jobs/transfer-service.ts';
@@ -57,22 +43,18 @@ export interface HandlerParts {
   readonly settings: SettingsService;
   readonly needs: Needs;
   readonly questions: QuestionsService;
-  readonly practice: PracticeService;
   readonly window: ReturnType<typeof createWindowDesk>;
   readonly profiles: ProfilesService;
   readonly logins: RecentLogins;
-  readonly lab: LocalEnsembles;
   readonly connections: ConnectionsService;
   readonly sources: Sources;
   readonly journal: Journal;
   readonly transfers: TransferService;
-  readonly consoles: Consoles;
   readonly cluster: ClusterService;
-  readonly monitoring: MonitoringService;
 }
 
-/** A handler for every command. */
-export function allHandlers(parts: HandlerParts): Handlers {
+/** Returns a handler for each of the app's own calls. */
+export function allHandlers(parts: HandlerParts): HandlersOf<keyof typeof APP_COMMANDS> {
   const { ports, openClient, tell, profiles, needs, questions, logins, connections, sources, journal } = parts;
   const kept = createKept(journal, ports.transfer.tools);
   return {
@@ -88,30 +70,15 @@ export function allHandlers(parts: HandlerParts): Handlers {
     ...questionHandlers(questions),
     // Reading nodes.
     ...sourceHandlers(sources, connections),
-    ...overviewHandlers(sources, ports.lensFolder),
     ...watchHandlers(connections, ports),
-    ...new Walks(parts).handlers,
-    ...configurationHandlers(parts),
-    ...coordinationHandlers(parts),
-    ...lensHandlers(parts),
-    ...dataDirHandlers(parts),
     // Changing them.
     ...nodeHandlers(connections, createDeletions(ports, connections, journal, tell), kept, journal),
     ...createNodeHandlers(parts),
     ...aclHandlers(connections, parts.identityParts, kept, ports.clock),
     ...aclEditorHandlers(parts),
-    ...quotaHandlers(connections, kept, journal),
-    ...manyHandlers(parts),
     ...transferHandlers(parts.transfers, connections, sources, ports),
     ...historyHandlers(parts),
-    ...parts.consoles.handlers,
-    // Servers and their clients.
+    // Servers.
     ...clusterHandlers(parts.cluster),
-    ...parts.monitoring.handlers,
-    ...sessionHandlers(parts),
-    // Trying things out.
-    ...localEnsembleHandlers(parts.lab),
-    ...parts.practice.handlers,
-    ...comparisonHandlers(parts),
   };
 }

@@ -1,7 +1,6 @@
 /** Creates the services that live as long as the app, in dependency order, and connects them to each other. */
 
 import type { Emitter, Event } from '../../core/base/emitter.ts';
-import type { Profile } from '../contract/connections.ts';
 import { connectZooKeeper } from '../../core/client/connect-zookeeper.ts';
 import { adminCommand } from '../../core/client/admin-command.ts';
 import { fourLetterWord } from '../../core/client/four-letter.ts';
@@ -9,26 +8,29 @@ import type { IdentityParts } from './acl/identities.ts';
 import { createSettings } from './shell/app-service.ts';
 import { createNotices } from './shell/notices.ts';
 import { createWindowDesk } from './shell/window-desk.ts';
-import { createCluster, type ClusterService } from './cluster/cluster-service.ts';
-import { createConnections, type ConnectionsService } from './connections/connections-service.ts';
-import { Consoles } from '../../features/console/service/panel/console-handlers.ts';
+import { createCluster } from './cluster/cluster-service.ts';
+import { createConnections } from './connections/connections-service.ts';
 import type { ServiceEvent, Tell } from './context.ts';
 import type { HandlerParts } from './handlers.ts';
 import { Journal } from './history/journal.ts';
-import { createLab, type LocalEnsembles } from '../../features/local-ensemble/service/local-ensembles.ts';
-import { MonitoringService } from '../../features/health/service/monitoring-service.ts';
 import type { AskServer, Ports } from './ports.ts';
 import { RecentLogins } from './connection-test/recent-logins.ts';
 import { createNeeds } from './profiles/needs.ts';
-import { createProfiles, type ProfilesService } from './profiles/profiles-service.ts';
-import { createPractice } from '../../features/playground/service/practice-service.ts';
+import { createProfiles } from './profiles/profiles-service.ts';
 import { createQuestions } from './questions/questions-service.ts';
 import { Sources } from './sources/sources.ts';
 import { TransferService } from './jobs/transfer-service.ts';
 import { createJob } from '../../core/transfer/job.ts';
 import { setWatchesAgain } from './watches/watches-service.ts';
+import { AppHooks } from './hooks.ts';
+import { ServiceRegistry } from './service-registry.ts';
 
-export type ServiceGraph = Omit<HandlerParts, 'start'>;
+/** The app's services, which each feature receives when it is activated. */
+export interface ServiceGraph extends Omit<HandlerParts, 'start'> {
+  readonly events: Event<ServiceEvent>;
+  readonly hooks: AppHooks;
+  readonly registry: ServiceRegistry;
+}
 
 /** The services that are needed to open a connection. All others build on them. */
 type CoreServices = Pick<
@@ -44,14 +46,14 @@ type CoreServices = Pick<
   | 'questions'
   | 'logins'
   | 'window'
-  | 'lab'
   | 'connections'
 >;
 
 export function createServiceGraph(ports: Ports, events: Emitter<ServiceEvent>): ServiceGraph {
   const tell: Tell = (name, payload) => events.emit({ name, payload } as ServiceEvent);
-  const core = createCoreServices(ports, tell);
-  const { openClient, askServer, notices, settings, profiles, lab, connections } = core;
+  const hooks = new AppHooks();
+  const core = createCoreServices(ports, tell, hooks);
+  const { openClient, askServer, notices, settings, connections } = core;
   const journal = journalOf(ports, tell);
   const jobParts = { ports, openClient, askServer, askAdmin: adminAskerOf(ports), connections, journal };
   const transfers = new TransferService({
@@ -61,25 +63,18 @@ export function createServiceGraph(ports: Ports, events: Emitter<ServiceEvent>):
     createJob,
     pastTree: (...side) => sources.files.pastTree(...side),
   });
-  const consoles = new Consoles({ ...jobParts, tell });
-  const practice = createPractice({ ...jobParts, tell });
   const cluster = createCluster({ ports, askServer, connections, settings, tell });
-  tellCluster(cluster, lab, events);
-  const monitoring = new MonitoringService({
-    ...jobParts,
-    cluster,
-    profiles,
-    events,
-    tell,
-    isOnStage: lab.isOnStage,
-    isStopped: lab.isStopped,
+  // A change of the session makes the cluster service poll before its next round is due.
+  events.on((event) => {
+    if (event.name === 'connections.changed') cluster.sessionTold(event.payload);
   });
   const identityParts: IdentityParts = { hash: ports.hash, logger: ports.logger };
   const sources = new Sources({ ...identityParts, ports, connections, tell });
-  return { ...core, ...jobParts, identityParts, sources, transfers, consoles, practice, cluster, monitoring };
+  const registry = new ServiceRegistry();
+  return { ...core, ...jobParts, identityParts, sources, transfers, cluster, events, hooks, registry };
 }
 
-function createCoreServices(ports: Ports, tell: Tell): CoreServices {
+function createCoreServices(ports: Ports, tell: Tell, hooks: AppHooks): CoreServices {
   const { clock, random, logger, secrets } = ports;
   const openClient = ports.openClient ?? connectZooKeeper;
   const askServer = ports.askServer ?? askerOf(ports);
@@ -90,25 +85,14 @@ function createCoreServices(ports: Ports, tell: Tell): CoreServices {
   const questions = createQuestions(random, tell);
   const logins = new RecentLogins(clock);
   const window = createWindowDesk(clock, tell, ports.window);
-  const closeConnections = (profileId: string): Promise<void> => connections.closeOf(profileId);
-  const lab = createLab({
-    ports,
-    openClient,
-    askServer,
-    profiles,
-    notices,
-    tell,
-    closeConnections,
-    membersChanged: (id, servers) => connections.takeServers(id, servers),
-  });
-  const connections: ConnectionsService = createConnections({
+  const connections = createConnections({
     ports,
     openClient,
     profiles,
     needs,
     questions,
     tell,
-    beforeOpen: labStarter(lab, profiles),
+    beforeOpen: (profile) => hooks.runBeforeConnect(profile),
     afterReopen: setWatchesAgain,
   });
   return {
@@ -123,7 +107,6 @@ function createCoreServices(ports: Ports, tell: Tell): CoreServices {
     questions,
     logins,
     window,
-    lab,
     connections,
   };
 }
@@ -142,15 +125,6 @@ function journalOf({ clock, random, logger, transfer }: Ports, tell: Tell): Jour
   });
 }
 
-/** What makes the cluster panel look again before its next round is due. */
-function tellCluster(cluster: ClusterService, lab: LocalEnsembles, events: Event<ServiceEvent>): void {
-  // Somebody looks at the panel while a server of theirs is killed.
-  lab.moved.on((profileId) => cluster.hurry(profileId));
-  events.on((event) => {
-    if (event.name === 'connections.changed') cluster.sessionTold(event.payload);
-  });
-}
-
 function askerOf({ transport, clock }: Ports): AskServer {
   return (server, word, options) => fourLetterWord(options.transport ?? transport, clock, server, word, options);
 }
@@ -160,15 +134,4 @@ function adminAskerOf({ transport, clock, askAdmin }: Ports): AskServer {
     askAdmin ??
     ((server, command, options) => adminCommand(options.transport ?? transport, clock, server, command, options))
   );
-}
-
-/** A connection to local servers starts them first, unless some run: those that do not may be ended on purpose. */
-function labStarter(lab: LocalEnsembles, profiles: ProfilesService) {
-  return async (profile: Profile): Promise<Profile> => {
-    const { labId, id } = profile;
-    const state = labId === null ? undefined : (await lab.list()).find((each) => each.labId === labId)?.state;
-    if (labId === null || state === undefined) return profile;
-    if (state !== 'running' && state !== 'noQuorum') await lab.start(labId);
-    return profiles.get(id);
-  };
 }

@@ -4,13 +4,15 @@
  */
 
 import { Emitter, type Event } from '../../core/base/emitter.ts';
+import { InvariantError } from '../../core/base/invariant.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { direct, type Access } from '../contract/access.ts';
 import { PROFILE_DEFAULTS, type ProfileEnvironment } from '../contract/connections.ts';
-import type { LabOptions } from '../../features/local-ensemble/contract.ts';
+import { APP_COMMANDS, APP_EVENTS, type Commands, type Events } from '../contract/contract.ts';
 import type { StartChoice } from './shell/app-service.ts';
 import type { WindowDesk } from './shell/window-desk.ts';
 import type { Handlers, ServiceEvent } from './context.ts';
+import type { BackendFeature } from './feature.ts';
 import { allHandlers } from './handlers.ts';
 import type { AccessSecrets, Ports } from './ports.ts';
 import { plainConnectString, readConnectString } from '../../core/model/connect-string.ts';
@@ -25,6 +27,9 @@ export interface ConnectionGuard {
 }
 
 export interface Services {
+  /** The schemas of the calls and events of the app and of its registered features. */
+  readonly commands: Commands;
+  readonly eventSchemas: Events;
   readonly handlers: Handlers;
   readonly events: Event<ServiceEvent>;
   /** For the dispatcher's reports of bugs. */
@@ -34,7 +39,7 @@ export interface Services {
   /** Null for a connection that is not open. */
   guard(connectionId: string): ConnectionGuard | null;
   /**
-   * With no connection saved yet: makes and starts a local ensemble with the sample tree.
+   * Runs the first-run hook if no connection is saved yet.
    *
    * @param begins called before it does
    * @returns the profile to open, or null when there are saved connections
@@ -58,37 +63,27 @@ export interface Services {
   close(): Promise<void>;
 }
 
-/** Three servers with the sample tree, which end with the app. */
-const FIRST_RUN: LabOptions = {
-  name: null,
-  servers: 3,
-  observers: 0,
-  clientPort: null,
-  engine: 'embedded',
-  zookeeper: null,
-  stays: false,
-  sampleTree: true,
-};
-
 /** Puts the services together. */
-export function createServices(ports: Ports): Services {
+export function createServices(ports: Ports, features: readonly BackendFeature[]): Services {
   const { logger, secrets } = ports;
   const events = new Emitter<ServiceEvent>();
   let start: StartChoice | Promise<StartChoice> = { profileId: null, file: null };
 
   const graph = createServiceGraph(ports, events);
-  const { window, sources, profiles, needs, lab, logins, connections } = graph;
-  const { cluster, transfers, monitoring, practice, consoles } = graph;
+  const { window, sources, profiles, needs, logins, connections, cluster, transfers, hooks } = graph;
+  const appHandlers = allHandlers({ ...graph, start: () => start });
   return {
-    handlers: allHandlers({ ...graph, start: () => start }),
+    commands: merge<Commands>([APP_COMMANDS, ...features.map((feature) => feature.commands)]),
+    eventSchemas: merge<Events>([APP_EVENTS, ...features.map((feature) => feature.events ?? {})]),
+    handlers: merge<Handlers>([appHandlers, ...features.map((feature) => feature.activate(graph))]),
     events,
     logger,
     window,
     guard: (connectionId) => sources.guard(connectionId),
     async firstRun(begins) {
-      if ((await profiles.list()).length > 0) return null;
+      if (hooks.firstRun === null || (await profiles.list()).length > 0) return null;
       begins?.();
-      return (await lab.create(FIRST_RUN)).profileId;
+      return hooks.firstRun();
     },
     profileFor: (connectString, access = direct(), environment = environmentOf(connectString)) =>
       profileFor(profiles, connectString, access, environment),
@@ -100,11 +95,22 @@ export function createServices(ports: Ports): Services {
       await secrets.keeping?.unlock(null).catch((error: unknown) => logger.log('warn', String(error)));
       cluster.stop();
       logins.closeAll();
-      await Promise.all([transfers.close(), monitoring.close()]);
-      await Promise.all([practice.close(), consoles.close(), connections.closeAll()]);
-      await lab.stopAll();
+      await Promise.all([transfers.close(), hooks.runShutdown('beforeConnections')]);
+      await Promise.all([hooks.runShutdown('withConnections'), connections.closeAll()]);
+      await hooks.runShutdown('afterConnections');
     },
   };
+}
+
+/** The result is typed as complete. If a host leaves a feature out, the dispatcher rejects its calls as unknown. */
+function merge<T>(tables: readonly Partial<T>[]): T {
+  const entries = tables.flatMap((table) => Object.entries(table));
+  const merged = new Map<string, unknown>();
+  for (const [name, value] of entries) {
+    if (merged.has(name)) throw new InvariantError(`${name} is registered twice`);
+    merged.set(name, value);
+  }
+  return Object.fromEntries(merged) as T;
 }
 
 /** What nobody has said anything about is handled with the care that production needs. */

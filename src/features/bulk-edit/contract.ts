@@ -75,3 +75,7 @@ export const manyCommands = {
     v.object({ written: Count, path: ZPath, changed: v.array(ZPath), refused: v.array(FailureShape) }),
   ),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof manyCommands> {}
+}

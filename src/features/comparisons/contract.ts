@@ -98,3 +98,8 @@ export const comparisonCommands = {
 };
 
 export const comparisonEvents = { 'comparisons.race': v.object({ raceId: v.string(), race: LockRace }) };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof comparisonCommands> {}
+  interface Events extends Readonly<typeof comparisonEvents> {}
+}

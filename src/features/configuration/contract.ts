@@ -38,3 +38,7 @@ export const configurationCommands = {
     SettingsReport,
   ),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof configurationCommands> {}
+}

@@ -59,3 +59,8 @@ export const consoleEvents = {
     question: v.nullable(v.string()),
   }),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof consoleCommands> {}
+  interface Events extends Readonly<typeof consoleEvents> {}
+}

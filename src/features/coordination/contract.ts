@@ -151,3 +151,8 @@ export const coordinationCommands = {
 export const coordinationEvents = {
   'coordination.progress': v.object({ searchId: v.string(), nodes: Count, found: Count }),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof coordinationCommands> {}
+  interface Events extends Readonly<typeof coordinationEvents> {}
+}

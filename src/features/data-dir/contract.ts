@@ -217,3 +217,8 @@ export const dataDirEvents = {
   /** `part`: of the logs that are indexed, 0 to 1. */
   'dataDir.progress': v.object({ ...of, part: v.number() }),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof dataDirCommands> {}
+  interface Events extends Readonly<typeof dataDirEvents> {}
+}

@@ -147,3 +147,8 @@ export const monitoringEvents = {
   'health.changed': MonitorState,
   'health.news': v.object({ connectionId, desktop: v.boolean(), news: AlarmNews }),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof monitoringCommands> {}
+  interface Events extends Readonly<typeof monitoringEvents> {}
+}

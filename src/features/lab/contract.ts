@@ -61,3 +61,7 @@ export const stageCommands = {
   /** Undoes all faults and removes what a walkthrough left. @param walkthrough another one begins */
   'lab.reset': command('admin', v.object({ labId, walkthrough: v.boolean() }), v.null()),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof stageCommands> {}
+}

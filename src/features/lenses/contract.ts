@@ -134,3 +134,8 @@ export const lensCommands = {
 export const lensEvents = {
   'lenses.progress': v.object({ ...ConnectionRef.entries, lens: v.string(), root: ZPath, requests: Count }),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof lensCommands> {}
+  interface Events extends Readonly<typeof lensEvents> {}
+}

@@ -138,3 +138,8 @@ export const labCommands = {
 };
 
 export const labEvents = { 'localEnsemble.changed': Lab, 'localEnsemble.removed': LabRef };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof labCommands> {}
+  interface Events extends Readonly<typeof labEvents> {}
+}

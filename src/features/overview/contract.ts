@@ -53,3 +53,7 @@ export const overviewCommands = {
     }),
   ),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof overviewCommands> {}
+}

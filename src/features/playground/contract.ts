@@ -78,3 +78,8 @@ export const practiceCommands = {
 export const practiceEvents = {
   'playground.changed': v.object({ connectionId: v.string(), clients: v.array(PracticeClient) }),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof practiceCommands> {}
+  interface Events extends Readonly<typeof practiceEvents> {}
+}

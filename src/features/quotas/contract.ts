@@ -35,3 +35,7 @@ export const quotaCommands = {
     v.null(),
   ),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof quotaCommands> {}
+}

@@ -64,3 +64,8 @@ export const searchEvents = {
   /** `hits`: those since the last event; `waiting`: for a connection. */
   'walk.progress': v.object({ walkId: v.string(), counts: WalkCounts, hits: v.array(Hit), waiting: v.boolean() }),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof searchCommands> {}
+  interface Events extends Readonly<typeof searchEvents> {}
+}

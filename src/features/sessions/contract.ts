@@ -158,3 +158,7 @@ export const sessionCommands = {
     NodePeople,
   ),
 };
+
+declare module '../../app/contract/contract.ts' {
+  interface Commands extends Readonly<typeof sessionCommands> {}
+}

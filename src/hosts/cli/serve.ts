@@ -15,6 +15,7 @@ import { composeApp, type App, type StartWay } from '../../app/node/compose.ts';
 import type { AppFiles } from '../../app/node/app-files.ts';
 import type { ProfileEnvironment } from '../../app/contract/connections.ts';
 import type { Logger } from '../../core/base/logger.ts';
+import { BACKEND_FEATURES } from '../features.ts';
 
 export interface ServeOptions {
   readonly files: AppFiles;
@@ -63,6 +64,7 @@ export async function runServe(options: ServeOptions): Promise<number> {
   const { files, dataDirectory, logger, signal } = options;
   const app = await composeApp({
     host: 'web',
+    features: BACKEND_FEATURES,
     files,
     dataDirectory,
     secrets: openAppSecrets({ dataDirectory, logger }),

@@ -46,6 +46,7 @@ import { textsIn, type Texts } from './texts.ts';
 import { offerUpdate } from './updates.ts';
 import { attachWindowMenus } from './window-menus.ts';
 import { makeWindow, showPage } from './window.ts';
+import { BACKEND_FEATURES } from '../features.ts';
 
 export interface DesktopOptions {
   readonly files: AppFiles;
@@ -178,6 +179,7 @@ function compose({ files, dataDirectory, logger, logFile }: DesktopOptions, text
     chooseFile: dialogs.chooseExportFile,
     window,
     host: 'electron',
+    features: BACKEND_FEATURES,
     files,
     dataDirectory,
     secrets,

@@ -16,13 +16,12 @@ import { formatAcl } from '../../../src/core/model/acl.ts';
 import { joinPath } from '../../../src/core/model/zpath.ts';
 import { nodeDigests } from '../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../src/platform/runtime/node-gzip.ts';
-import type { Ports } from '../../../src/app/service/ports.ts';
-import { createServices } from '../../../src/app/service/services.ts';
 import { FakeClock, settle } from '../../unit/client/fake-clock.ts';
 import { createHarness, draftOf } from '../../unit/services/harness.ts';
 import { memoryTransfer } from '../../unit/services/memory-logs.ts';
 import { SimDisk } from '../sim-disk.ts';
 import { Network, type Author, type Link, type WriteRequest } from './network.ts';
+import { createTestServices, type TestPorts } from '../../support/features.ts';
 
 const ZOO_CFG = 'tickTime=2000\ndataDir=/data\nclientPort=2181\npreAllocSize=0\n4lw.commands.whitelist=*';
 const TIMEOUT_MS = 300_000;
@@ -77,11 +76,11 @@ export class UndoWorld {
   #calls = 0;
 
   private constructor() {
-    const fakes: { -readonly [Name in keyof Ports]: Ports[Name] } = { ...createHarness().ports };
+    const fakes: { -readonly [Name in keyof TestPorts]: TestPorts[Name] } = { ...createHarness().ports };
     delete fakes.openClient;
     delete fakes.askServer;
     const { clock, transfer } = this;
-    const services = createServices({ ...fakes, clock, transfer, transport: this.#network.transportFor('app') });
+    const services = createTestServices({ ...fakes, clock, transfer, transport: this.#network.transportFor('app') });
     this.#dispatcher = createDispatcher(services);
     this.#dispatcher.onEvent((name, payload) => {
       if (name === 'jobs.changed') this.#jobs.set((payload as TransferJob).jobId, payload as TransferJob);

@@ -13,6 +13,7 @@ import { memorySecrets } from '../../../src/platform/secrets/memory-secrets.ts';
 import { createApi, type Api } from '../../../src/app/view/api/api-client.ts';
 import { memoryPair } from '../../../src/app/view/api/memory-link.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
+import { BACKEND_FEATURES } from '../../../src/hosts/features.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -26,6 +27,7 @@ describe('the app', () => {
     const files = { ...appFiles(import.meta.dirname), serverEntry: join(folder, 'missing.js') };
     const app = await composeApp({
       host: 'web',
+      features: BACKEND_FEATURES,
       files,
       dataDirectory: join(folder, 'data'),
       secrets: memorySecrets(),

@@ -7,39 +7,28 @@ import { seededRandom } from '../../../src/core/base/random.ts';
 import { silentLogger } from '../../../src/core/base/logger.ts';
 import type { Transport } from '../../../src/core/client/transport.ts';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/app/contract/connections.ts';
-import {
-  COMMANDS,
-  type CommandName,
-  type EventName,
-  type EventPayload,
-  type Params,
-  type Result,
-} from '../../../src/app/contract/contract.ts';
+import type { CommandName, EventName, EventPayload, Params, Result } from '../../../src/app/contract/contract.ts';
 import type { ApacheFound } from '../../../src/features/local-ensemble/contract.ts';
 import type { Failure } from '../../../src/app/contract/shapes.ts';
 import { nodeConsoleMachine } from '../../../src/features/console/node/console-machine.ts';
 import { nodeDigests } from '../../../src/platform/runtime/node-digests.ts';
 import { createDispatcher, type Dispatcher } from '../../../src/app/node/dispatcher.ts';
+import type { AskServer, Lookup, SecretsState, SecretStore, Store, Stored } from '../../../src/app/service/ports.ts';
 import type {
-  AskServer,
   LocalServerExit,
   LocalServerProcess,
   LocalServers,
-  Lookup,
-  Ports,
-  SecretsState,
-  SecretStore,
-  Store,
-  Stored,
-  StoreName,
-} from '../../../src/app/service/ports.ts';
-import { createServices, type Services } from '../../../src/app/service/services.ts';
+} from '../../../src/features/local-ensemble/service/ports.ts';
+import type { Services } from '../../../src/app/service/services.ts';
 import { ConnectionLostError, UsageError } from '../../../src/core/model/errors.ts';
 import * as v from 'valibot';
 import { expect } from 'vitest';
 import { fakeClock, settle, type FakeClock } from './fake-clock.ts';
 import { memoryTransfer, type MemoryTransfer } from './memory-logs.ts';
 import { FakeEnsemble, FakeZooKeeper } from './fake-zookeeper.ts';
+import { createTestServices, type TestPorts } from '../../support/features.ts';
+
+type StoreName = 'profiles' | 'settings' | 'lab';
 
 export interface MemoryStore extends Store {
   stored: Stored;
@@ -260,7 +249,7 @@ export function fakeTransport(how: Map<string, 'open' | 'refuse' | 'silent'>): T
 
 export interface Harness {
   readonly transfer: MemoryTransfer;
-  readonly ports: Ports;
+  readonly ports: TestPorts;
   readonly services: Services;
   readonly dispatcher: Dispatcher;
   readonly clock: FakeClock;
@@ -299,7 +288,7 @@ export interface HarnessOptions {
   /** False: the app's program goes when it ends. */
   readonly serversMayStay?: boolean;
   /** Left out: connections are not monitored. */
-  readonly monitoring?: Ports['monitoring'];
+  readonly monitoring?: TestPorts['monitoring'];
 }
 
 export function draftOf(draft: Partial<ProfileDraft> = {}): ProfileDraft {
@@ -326,7 +315,7 @@ export function createHarness(options: HarnessOptions = {}): Harness {
     return typeof answer === 'string' ? answer : answer();
   };
   const transfer = options.transfer ?? memoryTransfer();
-  const ports: Ports = {
+  const ports: TestPorts = {
     app: {
       version: '0.0.0',
       host: 'web',
@@ -334,7 +323,7 @@ export function createHarness(options: HarnessOptions = {}): Harness {
       serversMayStay: options.serversMayStay ?? true,
       zstd: true,
     },
-    openStore: (name) => stores[name],
+    openStore: (name) => stores[name as StoreName],
     secrets,
     localServers,
     startSampleClients(connectString) {
@@ -350,6 +339,7 @@ export function createHarness(options: HarnessOptions = {}): Harness {
     random: seededRandom(1),
     logger: silentLogger,
     transfer,
+    sessionsFolder: transfer.sessions,
     readResource: async (name) => readFileSync(new URL(`../../../resources/${name}`, import.meta.url), 'utf8'),
     askServer,
     // AdminServers answer as servers do: by address and command.
@@ -363,7 +353,7 @@ export function createHarness(options: HarnessOptions = {}): Harness {
       return client;
     },
   };
-  const services = createServices(ports);
+  const services = createTestServices(ports);
   const dispatcher = createDispatcher(services);
   const events: Harness['events'] = [];
   dispatcher.onEvent((name, payload) => events.push({ name: name as EventName, payload }));
@@ -395,7 +385,7 @@ export function createHarness(options: HarnessOptions = {}): Harness {
     async call<N extends CommandName>(name: N, params: Params<N>) {
       const outcome = await dispatcher.call(`call-${++calls}`, name, params);
       if (!outcome.ok) throw new TypeError(`${name} failed: ${outcome.failure.code}: ${outcome.failure.message}`);
-      return v.parse(COMMANDS[name].result as never, outcome.value) as Result<N>;
+      return v.parse(services.commands[name].result as never, outcome.value) as Result<N>;
     },
     async fail(name, params) {
       const outcome = await dispatcher.call(`call-${++calls}`, name, params);

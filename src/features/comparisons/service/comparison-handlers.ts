@@ -17,7 +17,7 @@ import type { Ports } from '../../../app/service/ports.ts';
 import { endpointSourceOf, type SessionParts } from '../../../app/service/jobs/job-sessions.ts';
 import { newId } from '../../../app/service/util/ids.ts';
 import { runLockRace, type RaceParts } from './lock-race.ts';
-import { modelStore, type LockStore, type LockStoreKind } from './lock-store.ts';
+import { modelStore, type LockStore, type LockStoreKind, type OpenLockStore } from './lock-store.ts';
 
 /** Servers make it as long as they must. */
 const SESSION_TIMEOUT_MS = 1_000;
@@ -25,6 +25,7 @@ const ANSWER_WITHIN_MS = 5_000;
 
 interface ComparisonParts extends SessionParts {
   readonly ports: Ports;
+  readonly openLockStore: OpenLockStore | undefined;
   readonly connections: ConnectionsService;
   readonly tell: Tell;
 }
@@ -52,7 +53,8 @@ async function compareLocks(
   signal: CancelSignal,
 ): Promise<LockRace> {
   const {
-    ports: { clock, random, openLockStore },
+    ports: { clock, random },
+    openLockStore,
     connections,
     tell,
   } = parts;

@@ -5,7 +5,7 @@ import { homedir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import { concatBytes } from '../../../core/base/bytes.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { ConsoleMachine } from '../../../app/service/ports.ts';
+import type { ConsoleMachine } from '../service/ports.ts';
 import { makeDirectory } from '../../../platform/files/make-directory.ts';
 import { localClockWithZone, zoneMinutes } from '../../../platform/runtime/local-time.ts';
 import { fileFailure } from '../../../platform/files/file-failure.ts';

@@ -7,7 +7,7 @@ import type { ConsolePart } from '../contract.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { visible } from '../../../core/model/visible-text.ts';
 import { formatId } from '../../../core/model/zxid.ts';
-import type { ConsoleMachine } from '../../../app/service/ports.ts';
+import type { ConsoleMachine } from './ports.ts';
 import type { Fields } from './ports.ts';
 
 /** A node, as its path or under another text. */

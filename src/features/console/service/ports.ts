@@ -7,7 +7,7 @@ import type { ConsoleLine } from '../contract.ts';
 import type { EndpointSource } from '../../../core/transfer/endpoint.ts';
 import type { TransferTools } from '../../../core/transfer/ports.ts';
 import type { Journal } from '../../../app/service/history/journal.ts';
-import type { ConsoleMachine, ExportFiles, Hash } from '../../../app/service/ports.ts';
+import type { ExportFiles, Hash, LogFolder } from '../../../app/service/ports.ts';
 import type { Asking } from '../../../app/service/server-queries/asking.ts';
 
 /** A session that is the console's own, as zkCli's is: `close`, `addauth` and `removewatches` touch nobody else. */
@@ -60,4 +60,18 @@ export interface ConsoleOutput {
   /** Resolves when more may be printed. */
   drain(): Promise<void>;
   clear(): void;
+}
+
+/** The files and the time zone that the console sees. All that take a name throw UsageError FileFailed. */
+export interface ConsoleMachine {
+  /** process.platform, which decides what a backslash in a file name means. */
+  readonly platform: string;
+  /** The absolute path of a file as it was typed. */
+  locate(name: string): string;
+  readFile(name: string, bytesMax: number): Promise<Uint8Array>;
+  writeFile(name: string, data: Uint8Array): Promise<void>;
+  timeText(atMs: number): string;
+  zoneMinutes(): number;
+  /** Typed lines, one log for each ensemble. */
+  readonly histories: LogFolder;
 }

@@ -8,8 +8,8 @@ import { Endpoint } from '../../../core/transfer/endpoint.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
 import type { HandlersOf, Tell } from '../../../app/service/context.ts';
-import { loadLenses } from '../../lenses/service/shelf.ts';
-import type { AskServer, Ports } from '../../../app/service/ports.ts';
+import { loadLenses, type LensFolder } from '../../lenses/service/shelf.ts';
+import type { AskServer } from '../../../app/service/ports.ts';
 import { askingOf } from '../../../app/service/server-queries/asking.ts';
 import { listEphemeralPaths } from '../../sessions/service/client-book.ts';
 import { findSessions } from '../../sessions/service/find-sessions.ts';
@@ -21,7 +21,7 @@ import { nodesOfSource, type Nodes } from '../../../app/service/scan/nodes.ts';
 const PROGRESS_INTERVAL_MS = 250;
 
 export interface CoordinationParts extends SessionParts {
-  readonly ports: SessionParts['ports'] & Pick<Ports, 'lensFolder'>;
+  readonly lensFolder: LensFolder | undefined;
   readonly askAdmin: AskServer;
   readonly connections: ConnectionsService;
   readonly sources: Sources;
@@ -32,7 +32,8 @@ type Names = 'coordination.find' | 'coordination.read' | 'coordination.search';
 
 export function coordinationHandlers(parts: CoordinationParts): HandlersOf<Names> {
   const {
-    ports: { clock, lensFolder },
+    ports: { clock },
+    lensFolder,
     connections,
     sources,
     askServer,

@@ -2,7 +2,7 @@
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { SessionDeeds } from '../../../app/contract/jobs.ts';
-import type { Ports } from '../../../app/service/ports.ts';
+import type { LogFolder, Ports } from '../../../app/service/ports.ts';
 import type { OpenedFiles } from '../../../app/service/sources/opened-files.ts';
 import type { HistoricalTree, PointInTime, SourceProvider } from '../../../app/service/sources/source-provider.ts';
 import { newId } from '../../../app/service/util/ids.ts';
@@ -20,6 +20,7 @@ import { PastSessions } from './past-sessions.ts';
 
 export interface DataDirProviderPorts extends Pick<Ports, 'transfer' | 'clock' | 'random' | 'logger'> {
   readonly dataDisk?: DataDisk | undefined;
+  readonly sessionsFolder: LogFolder;
 }
 
 export class DataDirProvider implements SourceProvider {
@@ -54,7 +55,7 @@ export class DataDirProvider implements SourceProvider {
 
   /** One that is open is read again in its place: its server may have gone on. */
   async open(file: string, watch: ReadWatch): Promise<ConnectionState> {
-    const { clock, random, logger, transfer } = this.#ports;
+    const { clock, random, logger, sessionsFolder } = this.#ports;
     const dir = await DataDir.open(await this.dataDisk.open(file, watch.signal), watch.signal);
     const shown = await newestTree(dir, watch).catch(async (error: unknown) => {
       await dir.files.close();
@@ -62,10 +63,7 @@ export class DataDirProvider implements SourceProvider {
     });
     const [formerId, former] = this.#dataDirAt(dir.files.path) ?? [];
     void former?.dir.files.close();
-    const sessions = new PastSessions(
-      dir,
-      new RememberedSessions({ folder: transfer.sessions, clock, random, logger }),
-    );
+    const sessions = new PastSessions(dir, new RememberedSessions({ folder: sessionsFolder, clock, random, logger }));
     return this.showDataDir(formerId ?? newId(random), new OpenDataDir(dir, shown, sessions, clock.wallMs()));
   }
 

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
-import type { Messenger } from '../../../app/service/ports.ts';
+import type { Messenger } from '../service/ports.ts';
 import { killChild } from '../../../platform/processes/windows-command.ts';
 import { RUNTIME_NAME } from '../../../platform/runtime/crypto-library.ts';
 import { postJson } from '../../../platform/network/post-json.ts';

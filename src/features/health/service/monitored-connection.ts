@@ -11,7 +11,7 @@ import { DEFAULT_RULES, type Rules } from '../core/rules/rules.ts';
 import { MINUTE, SECOND } from '../core/units.ts';
 import type { RoundReader } from '../../../app/service/cluster/cluster-service.ts';
 import type { Tell } from '../../../app/service/context.ts';
-import type { MonitoringPorts } from '../../../app/service/ports.ts';
+import type { MonitoringPorts } from './ports.ts';
 import { Monitor } from './monitor.ts';
 import { messageOf, Outbox, receiversOf } from './outbox.ts';
 import { StoredTimeline } from './stored-timeline.ts';

@@ -18,11 +18,13 @@ import type { ProfilesService } from '../../../app/service/profiles/profiles-ser
 import { askingOf, type Asking } from '../../../app/service/server-queries/asking.ts';
 import { MonitoredConnection } from './monitored-connection.ts';
 import { receiversOf, testReceivers } from './outbox.ts';
+import type { MonitoringPorts } from './ports.ts';
 import { runCheckup } from './run-checkup.ts';
 import type { MonitorTarget } from './target.ts';
 
 export interface MonitoringParts {
   readonly ports: Ports;
+  readonly monitoring: MonitoringPorts | undefined;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
   readonly askServer: AskServer;
   readonly askAdmin: AskServer;
@@ -90,7 +92,8 @@ export class MonitoringService {
     },
     'health.testDelivery': ({ connectionId, rules }) => {
       const {
-        ports: { monitoring, clock },
+        ports: { clock },
+        monitoring,
         connections,
       } = this.#parts;
       if (monitoring === undefined) throw notMonitored(connectionId);
@@ -124,7 +127,8 @@ export class MonitoringService {
 
   #begin(connectionId: string): void {
     const {
-      ports: { monitoring, clock, logger },
+      ports: { clock, logger },
+      monitoring,
       connections,
       cluster,
       tell,
@@ -156,7 +160,8 @@ export class MonitoringService {
 
   /** The rules of a connection that is deleted may hold a webhook's secret; its figures go when they are old. */
   #forget(profileId: string): void {
-    const { monitoring, logger } = this.#parts.ports;
+    const { monitoring } = this.#parts;
+    const { logger } = this.#parts.ports;
     monitoring?.folder.remove(`${keyOf(profileId)}.rules`).catch((error: unknown) => logger.log('warn', String(error)));
   }
 

@@ -13,7 +13,7 @@ import { findDeliveryFailure } from '../core/webhooks/response.ts';
 import { formatWebhook, getWebhookHost, parseWebhook, type Webhook } from '../core/webhooks/webhook.ts';
 import { findingText, sourceOf, viewOf } from '../core/messages/wording.ts';
 import { createCancel, pause, withTimeout } from '../../../core/tasks/cancel.ts';
-import type { Messenger } from '../../../app/service/ports.ts';
+import type { Messenger } from './ports.ts';
 
 const AGAIN_AFTER_MS = [5 * SECOND, 30 * SECOND, 2 * MINUTE];
 const WAITING_MAX = 100;

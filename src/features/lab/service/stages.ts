@@ -10,12 +10,13 @@ import { parseScript } from '../core/script/parse.ts';
 import { WALKTHROUGH_GUEST } from '../core/walkthroughs/walkthrough.ts';
 import { createCancel } from '../../../core/tasks/cancel.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
-import type { LocalServerStart } from '../../../app/service/ports.ts';
+import type { LocalServerStart } from '../../local-ensemble/service/ports.ts';
+import type { EnsembleController } from '../../local-ensemble/service/ensemble-controller.ts';
 import { resetStage } from './reset.ts';
 import { runScript } from './run-script.ts';
 import { Stage, stepFailed, type StageParts } from './stage.ts';
 
-export type StageHandlers = HandlersOf<Extract<CommandName, `lab.${string}`>>;
+type StageHandlers = HandlersOf<Extract<CommandName, `lab.${string}`>>;
 
 /** What the keeper of the local ensembles does for their stages. */
 export interface StageKeeper {
@@ -36,7 +37,7 @@ function forgetNames({ names }: Stage, steps: readonly Step[]): void {
   }
 }
 
-export class Stages {
+export class Stages implements EnsembleController {
   readonly #keeper: StageKeeper;
   readonly #open = new Map<string, Stage>();
   readonly #steps = new Map<string, { readonly n: number; readonly all: number }>();

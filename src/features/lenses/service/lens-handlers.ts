@@ -15,12 +15,13 @@ import type { AskServer, Ports } from '../../../app/service/ports.ts';
 import { askingOf } from '../../../app/service/server-queries/asking.ts';
 import type { Sources } from '../../../app/service/sources/sources.ts';
 import { ensembleForLenses, fileForLenses } from './lens-source.ts';
-import { loadLenses, type Shelf } from './shelf.ts';
+import { loadLenses, type LensFolder, type Shelf } from './shelf.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
 
 export interface LensParts {
-  readonly ports: Pick<Ports, 'clock' | 'lensFolder'>;
+  readonly ports: Pick<Ports, 'clock'>;
+  readonly lensFolder: LensFolder | undefined;
   readonly askServer: AskServer;
   readonly askAdmin: AskServer;
   readonly connections: ConnectionsService;
@@ -31,6 +32,7 @@ export interface LensParts {
 /** Every request goes through the connection's own session, and stands in its log. */
 export function lensHandlers({
   ports,
+  lensFolder,
   askServer,
   askAdmin,
   connections,
@@ -39,7 +41,7 @@ export function lensHandlers({
 }: LensParts): HandlersOf<'lenses.find' | 'lenses.read' | 'lenses.explain'> {
   /** As it was loaded last: opening a node does not read the folder. */
   let shelf: Promise<Shelf> | undefined;
-  const reload = (): Promise<Shelf> => (shelf = loadLenses(ports.lensFolder));
+  const reload = (): Promise<Shelf> => (shelf = loadLenses(lensFolder));
 
   async function readerOf(
     connectionId: string,

@@ -5,6 +5,7 @@ import { BUILT_IN } from '../core/built-in.ts';
 import type { Lens } from '../core/kit/lens.ts';
 import { parseLensFile } from '../core/custom/lens-file.ts';
 import { ownLens } from '../core/custom/own-lens.ts';
+import { ServiceKey } from '../../../app/service/service-registry.ts';
 
 /** The folder of people's own lenses. */
 export interface LensFolder {
@@ -12,6 +13,9 @@ export interface LensFolder {
   /** Each file with its text, or why it cannot be read. A folder that is not there has none. */
   files(): Promise<readonly ({ readonly file: string } & ({ readonly text: string } | { readonly problem: string }))[]>;
 }
+
+/** The folder of user-defined lenses, if the host has one. */
+export const LENS_FOLDER = new ServiceKey<LensFolder | undefined>('lens folder');
 
 export interface Shelf {
   readonly lenses: readonly Lens[];

@@ -25,7 +25,7 @@ import {
   type StartedProcess,
 } from '../../../platform/processes/node-processes.ts';
 import { endReason } from '../service/end-reason.ts';
-import type { LocalServerExit, LocalServerProcess, LocalServers, LocalServerStart } from '../../../app/service/ports.ts';
+import type { LocalServerExit, LocalServerProcess, LocalServers, LocalServerStart } from '../service/ports.ts';
 import { createAppGuard, type AppGuard } from './app-guard.ts';
 import { createDirectoryLocks } from './directory-locks.ts';
 import { apacheEngine, lastingEngine, type Engine } from './engines.ts';

@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
-import type { SampleClients } from '../../../app/service/ports.ts';
+import type { SampleClients } from '../service/ports.ts';
 
 /** Longer than they take to say goodbye to servers that are gone. */
 const STOP_WITHIN_MS = 4_000;

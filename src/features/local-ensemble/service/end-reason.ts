@@ -2,7 +2,7 @@
 
 import { reason } from '../../../app/contract/reasons.ts';
 import type { Reason } from '../../../core/model/errors.ts';
-import type { LocalServerExit } from '../../../app/service/ports.ts';
+import type { LocalServerExit } from './ports.ts';
 import { logCause } from './log-cause.ts';
 
 /** @param started whether it served before */

@@ -9,13 +9,14 @@ import type { Lab, LabServer } from '../contract.ts';
 import { reason } from '../../../app/contract/reasons.ts';
 import { CancelledError, UsageError } from '../../../core/model/errors.ts';
 import { toFailure } from '../../../app/service/failure.ts';
-import type { AskServer, LocalServerStart, Ports } from '../../../app/service/ports.ts';
+import type { AskServer } from '../../../app/service/ports.ts';
+import type { LocalServerStart, LocalEnsemblePorts } from './ports.ts';
 import { createCancel, throwIfCancelled, type CancelSource } from '../../../core/tasks/cancel.ts';
 import { firstWrite, localConnectString, type ClientParts } from './first-write.ts';
 import { LocalMember } from './local-member.ts';
 
 export interface RunParts extends ClientParts {
-  readonly ports: ClientParts['ports'] & Pick<Ports, 'localServers'>;
+  readonly ports: ClientParts['ports'] & Pick<LocalEnsemblePorts, 'localServers'>;
   readonly askServer: AskServer;
   readonly dir: string;
   /** As it was chosen. */

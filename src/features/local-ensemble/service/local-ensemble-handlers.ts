@@ -4,7 +4,7 @@ import type { CommandName } from '../../../app/contract/contract.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
 import type { LocalEnsembles, ServerAction } from './local-ensembles.ts';
 
-type LabCommand = Extract<CommandName, `${'localEnsemble' | 'lab'}.${string}`>;
+type LabCommand = Extract<CommandName, `localEnsemble.${string}`>;
 type ServerRef = { readonly labId: string; readonly serverId: number };
 
 /** They answer with the state afterwards. */
@@ -14,7 +14,6 @@ export function localEnsembleHandlers(lab: LocalEnsembles): HandlersOf<LabComman
     ({ labId, serverId }: ServerRef) =>
       lab.serverDo(action, labId, serverId);
   return {
-    ...lab.stageHandlers,
     'localEnsemble.list': () => lab.list(),
     'localEnsemble.create': (options) => lab.create(options),
     'localEnsemble.findApache': ({ zookeeper }) => lab.findApache(zookeeper),

@@ -12,11 +12,14 @@ import type { Notices } from '../../../app/service/shell/notices.ts';
 import type { Caller, Tell } from '../../../app/service/context.ts';
 import type { AskServer, Ports } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
+import { ServiceKey } from '../../../app/service/service-registry.ts';
 import { newId } from '../../../app/service/util/ids.ts';
 import { localClient, type ClientParts } from './first-write.ts';
 import { SampleLife } from './sample-life.ts';
 import { keepProfile } from './local-profile.ts';
 import { EnsembleRun, type Fill } from './ensemble-run.ts';
+import { NO_CONTROLLER, type EnsembleController, type EnsembleRuntime } from './ensemble-controller.ts';
+import type { LocalEnsemblePorts } from './ports.ts';
 import { createRolePoll, type RolePoll } from './role-poll.ts';
 import { plantSampleTree } from './sample-tree.ts';
 import {
@@ -28,8 +31,6 @@ import {
   type EnsembleDocument,
   type StoredEnsemble,
 } from './stored-ensembles.ts';
-import type { StageParts } from '../../lab/service/stage.ts';
-import { Stages, type StageHandlers } from '../../lab/service/stages.ts';
 
 export { LABS_MAX } from './stored-ensembles.ts';
 
@@ -55,15 +56,20 @@ export interface LocalEnsembles {
   stopAll(): Promise<void>;
   /** The profile of an ensemble one of whose servers started, ended or has another role. */
   readonly moved: Event<string>;
-  readonly stageHandlers: StageHandlers;
+  setController(controller: EnsembleController): void;
+  getRuntime(labId: string): Promise<EnsembleRuntime>;
+  /** Updates the profile and its open connections after a controller has added or removed servers. */
+  syncMembers(labId: string): Promise<void>;
   /** Whether the lab is open on it. */
   readonly isOnStage: (labId: string) => boolean;
   /** Whether none of its servers runs, and none failed. */
   readonly isStopped: (labId: string) => boolean;
 }
 
+export const LOCAL_ENSEMBLES = new ServiceKey<LocalEnsembles>('local ensembles');
+
 export interface LabParts extends ClientParts {
-  readonly ports: Ports;
+  readonly ports: Ports & LocalEnsemblePorts;
   readonly askServer: AskServer;
   readonly profiles: ProfilesService;
   readonly notices: Notices;
@@ -94,14 +100,8 @@ class Labs implements LocalEnsembles {
   readonly #known = new Set<Held>();
   readonly #poll: RolePoll;
   readonly moved = new Emitter<string>();
-  readonly #stages = new Stages({
-    partsOf: (labId) => this.#stageParts(labId),
-    start: (labId) => this.start(labId),
-    stop: (labId) => this.stop(labId),
-    changed: async (labId) => this.#followMembers(await this.#find(labId)),
-  });
-  readonly stageHandlers = this.#stages.handlers;
-  readonly isOnStage = (labId: string): boolean => this.#stages.has(labId);
+  #controller = NO_CONTROLLER;
+  readonly isOnStage = (labId: string): boolean => this.#controller.has(labId);
   readonly isStopped = (labId: string): boolean =>
     [...this.#known].some(({ stored, run }) => stored.labId === labId && run.state === 'stopped');
 
@@ -153,7 +153,7 @@ class Labs implements LocalEnsembles {
   async setStays(labId: string, stays: boolean): Promise<Lab> {
     const held = await this.#find(labId);
     await this.#store(held, { stays });
-    held.run.setStays(stays && !this.#stages.has(labId));
+    held.run.setStays(stays && !this.#controller.has(labId));
     return this.#told(held);
   }
 
@@ -198,7 +198,7 @@ class Labs implements LocalEnsembles {
     if (typedName !== name) throw new UsageError('NameMismatch', `the name is “${name}”, and another was typed`);
     await closeConnections(profileId);
     await clients.stop();
-    await this.#stages.close(labId);
+    await this.#controller.close(labId);
     await run.close();
     try {
       await ports.localServers.remove(dir);
@@ -217,13 +217,26 @@ class Labs implements LocalEnsembles {
     this.#poll.watch(on, caller);
   }
 
+  setController(controller: EnsembleController): void {
+    this.#controller = controller;
+  }
+
+  async getRuntime(labId: string): Promise<EnsembleRuntime> {
+    const held = await this.#find(labId);
+    return { run: held.run, dir: held.stored.dir, engine: () => held.stored.engine };
+  }
+
+  async syncMembers(labId: string): Promise<void> {
+    await this.#followMembers(await this.#find(labId));
+  }
+
   async stopAll(): Promise<void> {
     this.#poll.stop();
     // Servers that are to stay cannot stay behind the lab's proxy.
     await Promise.allSettled(
       [...this.#known].map(async ({ stored, run }) => {
         const ran = run.isActive;
-        if ((await this.#stages.close(stored.labId)) && ran && stored.stays) await run.start();
+        if ((await this.#controller.close(stored.labId)) && ran && stored.stays) await run.start();
       }),
     );
     const active = [...this.#known].filter(({ run }) => run.isActive);
@@ -248,15 +261,8 @@ class Labs implements LocalEnsembles {
   /** Servers that serve have their clients, if they were made so. */
   #enliven({ stored, run: { state, connectString }, clients }: Held): void {
     // In the lanes they would drown what a person does.
-    if (this.#stages.has(stored.labId)) return;
+    if (this.#controller.has(stored.labId)) return;
     if (stored.clients && state === 'running' && connectString !== null) clients.start(connectString);
-  }
-
-  async #stageParts(labId: string): Promise<StageParts> {
-    const held = await this.#find(labId);
-    const machine = this.#parts.ports.stageMachine;
-    if (machine === undefined) throw new UsageError('LabStepFailed', 'this host has no lab');
-    return { ...this.#parts, machine, run: held.run, dir: held.stored.dir, engine: () => held.stored.engine };
   }
 
   async #find(labId: string): Promise<Held> {
@@ -276,7 +282,7 @@ class Labs implements LocalEnsembles {
       askServer,
       dir: stored.dir,
       changed: (moved) => this.#changed(held, moved),
-      how: () => ({ ...toStartOptions(held.stored), ...this.#stages.how(stored.labId) }),
+      how: () => ({ ...toStartOptions(held.stored), ...this.#controller.how(stored.labId) }),
     });
     const held: Held = { stored, run, clients: new SampleLife(ports.startSampleClients) };
     const loaded = run.load().then(() => {
@@ -335,7 +341,7 @@ class Labs implements LocalEnsembles {
   }
 
   #shown(held: Held): Lab {
-    return { ...shown(held), ...(this.#stages.has(held.stored.labId) && { onStage: true }) };
+    return { ...shown(held), ...(this.#controller.has(held.stored.labId) && { onStage: true }) };
   }
 
   #told(held: Held): Lab {

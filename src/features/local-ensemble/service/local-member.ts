@@ -7,14 +7,8 @@ import type { Lab, LabServer } from '../contract.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import { parseSrvr } from '../../../app/service/cluster/parse-srvr.ts';
 import { makeFailure, toFailure } from '../../../app/service/failure.ts';
-import type {
-  AskServer,
-  LocalServerExit,
-  LocalServerPlace,
-  LocalServerProcess,
-  LocalServers,
-  LocalServerStart,
-} from '../../../app/service/ports.ts';
+import type { AskServer } from '../../../app/service/ports.ts';
+import type { LocalServerExit, LocalServerPlace, LocalServerProcess, LocalServers, LocalServerStart } from './ports.ts';
 import { endReason } from './end-reason.ts';
 
 const ASK_WITHIN_MS = 1_000;

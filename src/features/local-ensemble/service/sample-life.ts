@@ -1,13 +1,13 @@
 /** The small clients of one ensemble's sample tree. Must hold: they are there only while its servers run, and once. */
 
-import type { Ports, SampleClients } from '../../../app/service/ports.ts';
+import type { SampleClients, LocalEnsemblePorts } from './ports.ts';
 
 export class SampleLife {
-  readonly #start: Ports['startSampleClients'];
+  readonly #start: LocalEnsemblePorts['startSampleClients'];
   #running: SampleClients | null = null;
 
   /** @param start left out: there are none */
-  constructor(start: Ports['startSampleClients']) {
+  constructor(start: LocalEnsemblePorts['startSampleClients']) {
     this.#start = start;
   }
 

@@ -5,7 +5,8 @@ import { LAB_ENGINES } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { openDocument, type StoredDocument } from '../../../app/service/shell/documents.ts';
 import type { Notices } from '../../../app/service/shell/notices.ts';
-import type { LocalServerStart, Ports } from '../../../app/service/ports.ts';
+import type { LocalServerStart, LocalEnsemblePorts } from './ports.ts';
+import type { Ports } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 import { localConnectString } from './first-write.ts';
 import { keepProfile } from './local-profile.ts';
@@ -46,7 +47,7 @@ export function openEnsembleDocument(ports: Ports, notices: Notices): EnsembleDo
  * @throws UsageError StoreFailed, TooManyLabs
  */
 export async function saveNewEnsemble(
-  { ports, profiles }: { readonly ports: Ports; readonly profiles: ProfilesService },
+  { ports, profiles }: { readonly ports: Ports & LocalEnsemblePorts; readonly profiles: ProfilesService },
   document: EnsembleDocument,
   made: StoredEnsemble,
 ): Promise<StoredEnsemble> {

@@ -14,6 +14,10 @@ import { formatId, parseId } from '../../../core/model/zxid.ts';
 import type { AppendLog } from '../../../core/transfer/ports.ts';
 import type { LogFolder } from '../../../app/service/ports.ts';
 import { newId } from '../../../app/service/util/ids.ts';
+import { ServiceKey } from '../../../app/service/service-registry.ts';
+
+/** The folder that stores the client sessions that the app has seen. */
+export const SESSIONS_FOLDER = new ServiceKey<LogFolder>('sessions folder');
 
 export const REMEMBERED_DAYS = 7;
 /** Of one day and process: more are not written down. */

@@ -2,13 +2,14 @@
 
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
-import type { AskServer, Ports } from '../../../app/service/ports.ts';
+import type { AskServer, LogFolder, Ports } from '../../../app/service/ports.ts';
 import { askingOf } from '../../../app/service/server-queries/asking.ts';
 import { ClientBook } from './client-book.ts';
 import { RememberedSessions } from './remembered.ts';
 
 export interface SessionsParts {
-  readonly ports: Pick<Ports, 'clock' | 'random' | 'logger' | 'transfer'>;
+  readonly ports: Pick<Ports, 'clock' | 'random' | 'logger'>;
+  readonly folder: LogFolder;
   readonly askServer: AskServer;
   readonly askAdmin: AskServer;
   readonly connections: ConnectionsService;
@@ -19,12 +20,13 @@ export function sessionHandlers(
   parts: SessionsParts,
 ): HandlersOf<'sessions.list' | 'sessions.watches' | 'sessions.belongings' | 'sessions.remembered' | 'sessions.who'> {
   const {
-    ports: { clock, random, logger, transfer },
+    ports: { clock, random, logger },
+    folder,
     askServer,
     askAdmin,
     connections,
   } = parts;
-  const memory = new RememberedSessions({ folder: transfer.sessions, clock, random, logger });
+  const memory = new RememberedSessions({ folder, clock, random, logger });
   const books = new Map<string, ClientBook>();
   connections.onClosed((connectionId) => void books.delete(connectionId));
   const bookOf = (connectionId: string): ClientBook => {

@@ -6,7 +6,11 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { localServers } from '../../../../src/features/local-ensemble/node/local-servers.ts';
 import { takeInstanceLock } from '../../../../src/platform/files/instance-lock.ts';
-import type { LocalServerExit, LocalServers, LocalServerStart } from '../../../../src/app/service/ports.ts';
+import type {
+  LocalServerExit,
+  LocalServers,
+  LocalServerStart,
+} from '../../../../src/features/local-ensemble/service/ports.ts';
 import { freePort } from '../../../support/ports.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
 

@@ -11,10 +11,12 @@ import { authInfoOf, type Credentials } from '../../../../app/service/profiles/c
 import { Shell } from '../shell.ts';
 import { PanelOutput } from './panel-output.ts';
 import { openPanelSession, type PanelParts } from './panel-session.ts';
+import type { ConsoleMachine } from '../ports.ts';
 
 interface ConsolesParts extends PanelParts {
   readonly connections: ConnectionsService;
   readonly journal: Journal;
+  readonly consoleMachine: ConsoleMachine;
   readonly tell: Tell;
 }
 
@@ -110,9 +112,9 @@ export class Consoles {
       app: { version },
       clock,
       hash,
-      consoleMachine: machine,
       transfer: { tools, files },
     } = ports;
+    const machine = this.#parts.consoleMachine;
     const output = new PanelOutput(consoleId, clock, tell);
     const shell = new Shell(
       {

@@ -1,0 +1,28 @@
+/** Collects the backends of the features. Each feature's node/register.ts adds one when a host imports it. */
+
+import type { Logger } from '../../core/base/logger.ts';
+import type { BackendFeature } from '../service/feature.ts';
+import type { AppFacts } from '../service/ports.ts';
+import type { AppFiles } from './app-files.ts';
+
+/** What a feature needs to know about the host to create its Node adapters. */
+export interface NodeContext {
+  readonly host: AppFacts['host'];
+  readonly files: AppFiles;
+  readonly dataDirectory: string;
+  readonly exportFolder: string;
+  readonly logger: Logger;
+  /** The environment variables that make `process.execPath` run as plain Node. */
+  readonly serverEnv?: Readonly<Record<string, string>>;
+}
+
+export type NodeFeature = (context: NodeContext) => BackendFeature;
+
+const features: NodeFeature[] = [];
+
+export function registerNodeFeature(feature: NodeFeature): void {
+  features.push(feature);
+}
+
+/** Returns the features in the order of their registration. */
+export const listNodeFeatures = (): readonly NodeFeature[] => [...features];

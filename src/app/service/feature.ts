@@ -1,0 +1,24 @@
+/** How a feature adds its calls, events and services to the backend. */
+
+import type { CommandName, Commands, Events } from '../contract/contract.ts';
+import type { Handlers, HandlersOf } from './context.ts';
+import type { ServiceGraph } from './service-graph.ts';
+
+/** The backend of one feature. Features are activated in order, so each may use the services of earlier ones. */
+export interface BackendFeature {
+  readonly commands: Partial<Commands>;
+  readonly events?: Partial<Events>;
+  readonly activate: (app: ServiceGraph) => Partial<Handlers>;
+}
+
+interface FeatureDefinition<N extends CommandName> {
+  /** The calls from the feature's contract. The dispatcher validates parameters against these schemas. */
+  readonly commands: Pick<Commands, N>;
+  readonly events?: Partial<Events>;
+  /** Runs once at start-up. It creates the feature's services, adds its hooks and returns a handler for each call. */
+  readonly activate: (app: ServiceGraph) => NoInfer<HandlersOf<N>>;
+}
+
+/** Checks at compile time that the feature handles every call that it declares. */
+export const defineFeature = <N extends CommandName>(feature: FeatureDefinition<N>): BackendFeature =>
+  feature as BackendFeature;

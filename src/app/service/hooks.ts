@@ -1,0 +1,44 @@
+/** The points in the app's life cycle at which features can run their own code. */
+
+import type { Profile } from '../contract/connections.ts';
+
+/** When a shutdown task runs, relative to the closing of the connections. The tasks of one phase run concurrently. */
+export type ShutdownPhase = 'beforeConnections' | 'withConnections' | 'afterConnections';
+
+type BeforeConnectHook = (profile: Profile) => Promise<Profile>;
+type FirstRunHook = () => Promise<string>;
+
+export class AppHooks {
+  readonly #beforeConnect: BeforeConnectHook[] = [];
+  readonly #shutdownTasks: { readonly phase: ShutdownPhase; readonly run: () => Promise<void> }[] = [];
+  #firstRun: FirstRunHook | null = null;
+
+  /** The hook runs before a session is opened. It returns the profile to connect with, which it may have updated. */
+  onBeforeConnect(hook: BeforeConnectHook): void {
+    this.#beforeConnect.push(hook);
+  }
+
+  /** The hook runs if the app starts with no saved connection. It returns the id of the profile to open. */
+  setFirstRun(hook: FirstRunHook): void {
+    this.#firstRun = hook;
+  }
+
+  /** The task must be idempotent, because the app may be closed twice. */
+  onShutdown(phase: ShutdownPhase, run: () => Promise<void>): void {
+    this.#shutdownTasks.push({ phase, run });
+  }
+
+  get firstRun(): FirstRunHook | null {
+    return this.#firstRun;
+  }
+
+  async runBeforeConnect(saved: Profile): Promise<Profile> {
+    let profile = saved;
+    for (const hook of this.#beforeConnect) profile = await hook(profile);
+    return profile;
+  }
+
+  async runShutdown(phase: ShutdownPhase): Promise<void> {
+    await Promise.all(this.#shutdownTasks.filter((task) => task.phase === phase).map(({ run }) => run()));
+  }
+}

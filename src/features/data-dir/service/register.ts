@@ -1,0 +1,18 @@
+import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
+import { dataDirCommands, dataDirEvents } from '../contract.ts';
+import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensembles.ts';
+import { SESSIONS_FOLDER } from '../../sessions/service/remembered.ts';
+import type { DataDisk } from '../core/ports.ts';
+import { dataDirHandlers } from './data-dir-handlers.ts';
+
+/** Without a disk, no data directory can be opened. */
+export function createDataDirFeature(dataDisk: DataDisk | undefined): BackendFeature {
+  return defineFeature({
+    commands: dataDirCommands,
+    events: dataDirEvents,
+    activate(app) {
+      const ports = { ...app.ports, dataDisk, sessionsFolder: app.registry.get(SESSIONS_FOLDER) };
+      return dataDirHandlers({ ...app, ports, lab: app.registry.get(LOCAL_ENSEMBLES) });
+    },
+  });
+}

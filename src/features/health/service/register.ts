@@ -1,0 +1,19 @@
+import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
+import { monitoringCommands, monitoringEvents } from '../contract.ts';
+import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensembles.ts';
+import { MonitoringService } from './monitoring-service.ts';
+import type { MonitoringPorts } from './ports.ts';
+
+/** Without ports, connections are not monitored. */
+export function createHealthFeature(monitoring: MonitoringPorts | undefined): BackendFeature {
+  return defineFeature({
+    commands: monitoringCommands,
+    events: monitoringEvents,
+    activate(app) {
+      const { isOnStage, isStopped } = app.registry.get(LOCAL_ENSEMBLES);
+      const service = new MonitoringService({ ...app, monitoring, isOnStage, isStopped });
+      app.hooks.onShutdown('beforeConnections', () => service.close());
+      return service.handlers;
+    },
+  });
+}

@@ -1,0 +1,28 @@
+import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
+import { stageCommands } from '../contract.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensembles.ts';
+import type { StageMachine } from './stage-ports.ts';
+import { Stages } from './stages.ts';
+
+/** Without a machine, the Lab cannot be opened. */
+export function createLabFeature(machine: StageMachine | undefined): BackendFeature {
+  return defineFeature({
+    commands: stageCommands,
+    activate({ ports, openClient, askServer, registry }) {
+      const ensembles = registry.get(LOCAL_ENSEMBLES);
+      const stages = new Stages({
+        async partsOf(labId) {
+          const ensemble = await ensembles.getRuntime(labId);
+          if (machine === undefined) throw new UsageError('LabStepFailed', 'this host has no lab');
+          return { ...ensemble, ports, openClient, askServer, machine };
+        },
+        start: (labId) => ensembles.start(labId),
+        stop: (labId) => ensembles.stop(labId),
+        changed: (labId) => ensembles.syncMembers(labId),
+      });
+      ensembles.setController(stages);
+      return stages.handlers;
+    },
+  });
+}

@@ -1,0 +1,15 @@
+import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
+import { practiceCommands, practiceEvents } from '../contract.ts';
+import { createPractice } from './practice-service.ts';
+
+export function createPlaygroundFeature(): BackendFeature {
+  return defineFeature({
+    commands: practiceCommands,
+    events: practiceEvents,
+    activate(app) {
+      const service = createPractice(app);
+      app.hooks.onShutdown('withConnections', () => service.close());
+      return service.handlers;
+    },
+  });
+}

@@ -1,0 +1,11 @@
+import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
+import { searchCommands, searchEvents } from '../contract.ts';
+import { Walks } from './walks.ts';
+
+export function createSearchFeature(): BackendFeature {
+  return defineFeature({
+    commands: searchCommands,
+    events: searchEvents,
+    activate: (app) => new Walks(app).handlers,
+  });
+}

@@ -1,0 +1,53 @@
+/** The backend with its features, on ports that a test supplies. src/hosts/features.ts is the list for real hosts. */
+
+import type { LogFolder, Ports } from '../../src/app/service/ports.ts';
+import { createServices, type Services } from '../../src/app/service/services.ts';
+import { createBulkEditFeature } from '../../src/features/bulk-edit/service/register.ts';
+import { createComparisonsFeature } from '../../src/features/comparisons/service/register.ts';
+import { createConfigurationFeature } from '../../src/features/configuration/service/register.ts';
+import { createConsoleFeature } from '../../src/features/console/service/register.ts';
+import { createCoordinationFeature } from '../../src/features/coordination/service/register.ts';
+import { createDataDirFeature } from '../../src/features/data-dir/service/register.ts';
+import { createHealthFeature } from '../../src/features/health/service/register.ts';
+import { createLabFeature } from '../../src/features/lab/service/register.ts';
+import { createLensesFeature } from '../../src/features/lenses/service/register.ts';
+import { createLocalEnsembleFeature } from '../../src/features/local-ensemble/service/register.ts';
+import { createOverviewFeature } from '../../src/features/overview/service/register.ts';
+import { createPlaygroundFeature } from '../../src/features/playground/service/register.ts';
+import { createQuotasFeature } from '../../src/features/quotas/service/register.ts';
+import { createSearchFeature } from '../../src/features/search/service/register.ts';
+import { createSessionsFeature } from '../../src/features/sessions/service/register.ts';
+import type { OpenLockStore } from '../../src/features/comparisons/service/lock-store.ts';
+import type { ConsoleMachine } from '../../src/features/console/service/ports.ts';
+import type { DataDisk } from '../../src/features/data-dir/core/ports.ts';
+import type { MonitoringPorts } from '../../src/features/health/service/ports.ts';
+import type { LocalEnsemblePorts } from '../../src/features/local-ensemble/service/ports.ts';
+
+/** The ports of the app and of the features. */
+export interface TestPorts extends Ports, LocalEnsemblePorts {
+  readonly consoleMachine: ConsoleMachine;
+  readonly sessionsFolder: LogFolder;
+  readonly dataDisk?: DataDisk;
+  readonly monitoring?: MonitoringPorts;
+  readonly openLockStore?: OpenLockStore;
+}
+
+export function createTestServices(ports: TestPorts): Services {
+  return createServices(ports, [
+    createSessionsFeature(ports.sessionsFolder),
+    createQuotasFeature(),
+    createBulkEditFeature(),
+    createLocalEnsembleFeature(ports),
+    createDataDirFeature(ports.dataDisk),
+    createSearchFeature(),
+    createLensesFeature(undefined),
+    createCoordinationFeature(),
+    createConfigurationFeature(),
+    createHealthFeature(ports.monitoring),
+    createConsoleFeature(ports.consoleMachine),
+    createPlaygroundFeature(),
+    createComparisonsFeature(ports.openLockStore),
+    createLabFeature(undefined),
+    createOverviewFeature(),
+  ]);
+}
