@@ -16,6 +16,7 @@ import { useHealthStore } from '../../../src/app/view/stores/status-store.ts';
 import { useLocalEnsemblesStore } from '../../../src/features/local-ensemble/view/store.ts';
 import { fakeCluster } from '../../support/fake-screens.ts';
 import { fakeApi, settle, type FakeApi } from './fake-api.ts';
+import './load-features.ts';
 
 vi.mock('../../../src/app/view/base/window-shown.ts', () => ({ windowShown: ref(true) }));
 const page = { show: (on: boolean) => void ((windowShown as Ref<boolean>).value = on) };
@@ -62,7 +63,9 @@ describe('how often the servers of an open connection are asked', () => {
 
   it('local servers are not asked for their roles either while nobody sees the window', async () => {
     const roles = () =>
-      api.calls.filter(({ name }) => name === 'localEnsemble.watch').map(({ params }) => (params as { on: boolean }).on);
+      api.calls
+        .filter(({ name }) => name === 'localEnsemble.watch')
+        .map(({ params }) => (params as { on: boolean }).on);
     useLocalEnsemblesStore().look();
     page.show(false);
     await nextTick();

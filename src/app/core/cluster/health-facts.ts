@@ -1,16 +1,35 @@
 /** The facts that an ensemble's health is judged by, from what the app tells: a round of questions, or local servers. Pure. */
 
 import type { ClusterStatus, ServerStatus } from '../../contract/cluster.ts';
-import type { Lab, LabServer } from '../../../features/local-ensemble/contract.ts';
 import type { Answer, MemberFact, RoundFacts, ServerFact } from '../../../core/model/ensemble-health.ts';
 import type { Grouping } from '../../../core/model/quorum.ts';
+
+/** A server that this app runs. It knows the state of the process without asking the server. */
+export interface LocalServerInfo {
+  readonly id: number;
+  readonly observer: boolean;
+  readonly state: 'stopped' | 'starting' | 'running' | 'paused' | 'killed' | 'failed';
+  readonly clientPort: number;
+  readonly role: ServerFact['role'];
+}
+
+export interface LocalEnsembleInfo {
+  readonly name: string;
+  /** The saved connection that leads to it. */
+  readonly profileId: string;
+  readonly state: 'stopped' | 'starting' | 'running' | 'noQuorum' | 'failed';
+  readonly servers: readonly LocalServerInfo[];
+}
 
 /**
  * The facts of one round.
  *
  * @param lab the servers, where this app runs them: it knows sooner than the next round which of them have ended
  */
-export function factsOfRound({ servers, members, takesWrites }: ClusterStatus, lab: Lab | undefined): RoundFacts {
+export function factsOfRound(
+  { servers, members, takesWrites }: ClusterStatus,
+  lab: LocalEnsembleInfo | undefined,
+): RoundFacts {
   const endedHere = (address: string): Answer | null => {
     const server = lab?.servers.find((each) => addressOf(each) === address);
     return server === undefined || server.state === 'running' ? null : answerOf(server);
@@ -42,7 +61,7 @@ export function factsOfRound({ servers, members, takesWrites }: ClusterStatus, l
 }
 
 /** The facts of local servers that are not asked as a connection's; null when none of them runs. */
-export function factsOfLab({ servers }: Lab): RoundFacts | null {
+export function factsOfLab({ servers }: LocalEnsembleInfo): RoundFacts | null {
   if (!servers.some(({ state }) => state === 'running' || state === 'paused')) return null;
   return {
     servers: servers.map((server): ServerFact => ({
@@ -66,9 +85,9 @@ export function factsOfLab({ servers }: Lab): RoundFacts | null {
   };
 }
 
-const addressOf = ({ clientPort }: LabServer): string => `127.0.0.1:${clientPort}`;
+const addressOf = ({ clientPort }: LocalServerInfo): string => `127.0.0.1:${clientPort}`;
 
-function answerOf({ state, role }: LabServer): Answer {
+function answerOf({ state, role }: LocalServerInfo): Answer {
   if (state === 'paused') return 'hangs';
   if (state !== 'running') return 'refuses';
   return role === null ? 'leaderless' : 'serves';

@@ -6,12 +6,12 @@
 import { defineStore } from 'pinia';
 import type { Failure } from '../../contract/shapes.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
+import { defineExtensionPoint } from '../base/extension-point.ts';
 import { betweenFrames } from '../base/steps.ts';
 import { NATURAL } from '../base/tree/name-order.ts';
 import type { Names } from '../base/tree/names.ts';
 import { sortVector } from '../base/tree/sort-names.ts';
 import { backend, failureOf } from './backend.ts';
-import { useSearchStore } from '../../../features/search/view/store.ts';
 import { useTreeStore } from './tree.ts';
 import { useWorkbenchStore } from './workbench.ts';
 
@@ -26,6 +26,9 @@ export type PathNames =
   | { readonly kind: 'names'; readonly names: Names }
   | { readonly kind: 'wide'; readonly count: number }
   | { readonly kind: 'failed'; readonly failure: Failure };
+
+/** More paths to suggest, after favourites and recent nodes. A source must not ask the server. */
+export const knownPathSources = defineExtensionPoint<(connectionId: string) => readonly string[]>();
 
 export const usePathsStore = defineStore('paths', () => {
   const tree = useTreeStore();
@@ -68,9 +71,7 @@ export const usePathsStore = defineStore('paths', () => {
     yield* [
       ...(desk?.favourites ?? []),
       ...(desk?.recent ?? []),
-      ...useSearchStore()
-        .of(connectionId)
-        .search.hits.map(({ path }) => path),
+      ...knownPathSources.items.flatMap((listPaths) => listPaths(connectionId)),
     ];
     let room = KNOWN_MAX;
     for (const { path, names } of [...tree.of(connectionId).model.listings()]

@@ -2,29 +2,35 @@
 
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import type { Lab } from '../../../features/local-ensemble/contract.ts';
-import type { Alarm } from '../../../features/health/contract.ts';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
-import {
-  deriveEnsembleStatus,
-  type EnsembleStatus,
-  type ServerState,
-} from '../../core/cluster/ensemble-status.ts';
+import { deriveEnsembleStatus, type EnsembleStatus, type ServerState } from '../../core/cluster/ensemble-status.ts';
+import { factsOfLab, factsOfRound, type LocalEnsembleInfo } from '../../core/cluster/health-facts.ts';
+import { defineExtensionPoint } from '../base/extension-point.ts';
 import { useAppStore } from './app.ts';
 import { useClusterStore } from './cluster.ts';
 import { useConnectionsStore } from './connections.ts';
-import { factsOfLab, factsOfRound } from '../../core/cluster/health-facts.ts';
-import { useLocalEnsemblesStore } from '../../../features/local-ensemble/view/store.ts';
-import { useMonitoringStore } from '../../../features/health/view/store.ts';
-import { hasRecovered, rateTone } from '../../../features/health/core/alarm-status.ts';
+import { listLocalEnsembles } from './local-servers.ts';
 
 export type { EnsembleHealth, Verdict } from '../../../core/model/ensemble-health.ts';
 
 export type { ServerState } from '../../core/cluster/ensemble-status.ts';
 
+/** A firing alarm, as far as it affects the status of its ensemble. */
+export interface StatusAlarm {
+  /** It turns the status red, not only yellow. */
+  readonly isCritical: boolean;
+  /** The verdict on the quorum already says the same, so the alarm is not counted beside it. */
+  readonly isInVerdict: boolean;
+  /** Whether the status already contradicts the alarm. */
+  readonly hasRecovered: (status: EnsembleStatus) => boolean;
+}
+
+/** Each lists the firing alarms of a connection. */
+export const alarmSources = defineExtensionPoint<(connectionId: string) => readonly StatusAlarm[]>();
+
 export interface HealthView extends EnsembleStatus {
   /** The firing alarms, without those whose servers have already recovered. */
-  readonly alarms: readonly Alarm[];
+  readonly alarms: readonly StatusAlarm[];
   /** The colour for quorum and alarms together. `health.tone` covers only the quorum. */
   readonly tone: EnsembleHealth['tone'];
   /** When the servers were asked, where that is longer ago than it should be: nobody asks any more. */
@@ -34,12 +40,16 @@ export interface HealthView extends EnsembleStatus {
 /** Three slow rounds. */
 const OLD_AFTER_MS = 60_000;
 
+/** The colour of an ensemble. It is never green while an alarm is active. */
+function rateTone({ tone }: EnsembleHealth, active: readonly StatusAlarm[]): EnsembleHealth['tone'] {
+  if (tone === 'bad' || active.length === 0) return tone;
+  return active.some(({ isCritical }) => isCritical) ? 'bad' : 'warning';
+}
+
 export const useHealthStore = defineStore('health', () => {
   const app = useAppStore();
   const cluster = useClusterStore();
   const connections = useConnectionsStore();
-  const labs = useLocalEnsemblesStore();
-  const monitoring = useMonitoringStore();
 
   const byConnection = computed<ReadonlyMap<string, HealthView>>(() => {
     const out = new Map<string, HealthView>();
@@ -50,10 +60,12 @@ export const useHealthStore = defineStore('health', () => {
       if (status === null) continue;
       const facts = factsOfRound(
         status,
-        labs.labs.find((lab) => lab.profileId === profileId),
+        listLocalEnsembles().find((lab) => lab.profileId === profileId),
       );
       const ensemble = deriveEnsembleStatus(facts);
-      const alarms = (monitoring.of(connectionId)?.alarms ?? []).filter((alarm) => !hasRecovered(alarm, ensemble));
+      const alarms = alarmSources.items
+        .flatMap((listAlarms) => listAlarms(connectionId))
+        .filter((alarm) => !alarm.hasRecovered(ensemble));
       out.set(connectionId, {
         ...ensemble,
         alarms,
@@ -74,11 +86,11 @@ export const useHealthStore = defineStore('health', () => {
   }
 
   /** Of local servers, open or not; null when none of them runs. */
-  function ofLab(lab: Lab): HealthView | null {
+  function ofLab(lab: LocalEnsembleInfo): HealthView | null {
     const facts = app.link.kind === 'open' ? factsOfLab(lab) : null;
     if (facts === null) return null;
     const ensemble = deriveEnsembleStatus(facts);
-    const alarms = ofProfile(lab.profileId)?.alarms.filter((alarm) => !hasRecovered(alarm, ensemble)) ?? [];
+    const alarms = ofProfile(lab.profileId)?.alarms.filter((alarm) => !alarm.hasRecovered(ensemble)) ?? [];
     return { ...ensemble, alarms, tone: rateTone(ensemble.health, alarms), oldSinceMs: null };
   }
 

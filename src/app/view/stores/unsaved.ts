@@ -2,23 +2,33 @@
 
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
+import { defineExtensionPoint } from '../base/extension-point.ts';
 import { settleEdits } from '../base/pending-edits.ts';
 import { useAclStore } from './acl.ts';
-import { useConfigurationStore } from '../../../features/configuration/view/store.ts';
 import { useConnectionsStore } from './connections.ts';
 import { useNodeStore } from './node.ts';
 import { useWorkbenchStore } from './workbench.ts';
+
+/** Views in which the user edits nodes, so that closing their tab can lose edits. */
+export const editingViews = defineExtensionPoint<{
+  readonly view: string;
+  readonly listUnsavedPaths: (connectionId: string) => readonly string[];
+}>();
+
+/** Returns undefined unless the tab is one of `editingViews`. */
+const listUnsavedInView = (connectionId: string, tab: string): readonly string[] | undefined =>
+  editingViews.items.find(({ view }) => view === tab)?.listUnsavedPaths(connectionId);
 
 export const useUnsavedStore = defineStore('unsaved', () => {
   const nodes = useNodeStore();
   const acls = useAclStore();
   const workbench = useWorkbenchStore();
   const connections = useConnectionsStore();
-  const configurations = useConfigurationStore();
 
   function isUnsaved(connectionId: string, path: string): boolean {
     settleEdits();
-    if (path === 'configuration') return configurations.of(connectionId).edits.size > 0;
+    const inView = listUnsavedInView(connectionId, path);
+    if (inView !== undefined) return inView.length > 0;
     const dirty = nodes.isNodeDirty(connectionId, path) || acls.isAclDirty(connectionId, path);
     // The tab learns it with the next drawing, and may be asked before.
     workbench.setDirty(connectionId, path, dirty);
@@ -29,7 +39,7 @@ export const useUnsavedStore = defineStore('unsaved', () => {
     workbench
       .tabsOf(connectionId)
       .filter(({ path }) => isUnsaved(connectionId, path))
-      .flatMap(({ path }) => (path === 'configuration' ? [...configurations.of(connectionId).edits.keys()] : [path]));
+      .flatMap(({ path }) => listUnsavedInView(connectionId, path) ?? [path]);
 
   const any = (): boolean => connections.list.some(({ connectionId }) => of(connectionId).length > 0);
 

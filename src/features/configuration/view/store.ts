@@ -10,7 +10,7 @@ import { backend } from '../../../app/view/stores/backend.ts';
 import { onTabClosed } from '../../../app/view/stores/closed-tabs.ts';
 import { createConfigurations } from './configuration-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { useOverviewStore } from '../../overview/view/store.ts';
+import { configurationPathSources } from './extensions.ts';
 import { createSettingReading, unread } from './setting-reading.ts';
 import { createSettingWriting } from './setting-writing.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
@@ -22,7 +22,6 @@ export { NODES_MOST } from './setting-reading.ts';
 export const useConfigurationStore = defineStore('configuration', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
-  const overview = useOverviewStore();
   const state = createConfigurations((connectionId, edits) =>
     workbench.setDirty(connectionId, 'configuration', edits.size > 0),
   );
@@ -64,7 +63,7 @@ export const useConfigurationStore = defineStore('configuration', () => {
 
   /** Where this connection keeps settings, as far as its overview has found them. */
   const places = (connectionId: string): readonly string[] =>
-    (overview.of(connectionId).inhabitants ?? []).filter(({ kind }) => kind === 'config').map(({ path }) => path);
+    configurationPathSources.items.flatMap((listPaths) => listPaths(connectionId));
 
   /** What the view begins with: the node that it showed last, else the only place that there is. */
   function firstPlace(connectionId: string): string | null {

@@ -1,19 +1,22 @@
 /** What became of the nodes of a past tree in the live ensemble. Only rows on screen are asked about, each once for a moment. */
 
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
+import type { ConnectionState } from '../../../app/contract/connections.ts';
 import { parentPath } from '../../../core/model/zpath.ts';
+import type { TreeDecorations } from '../../../app/view/components/tree/decorations.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
 import { backend } from '../../../app/view/stores/backend.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useDataDirStore } from './store.ts';
 import { useTransfersStore } from '../../../app/view/stores/jobs.ts';
 
-export type SinceThen = 'gone' | 'changed' | null;
+type SinceThen = 'gone' | 'changed' | null;
 
 const GATHER_MS = 150;
 const AT_ONCE_MAX = 100;
 
 /** Ends with its scope. @returns reactive; null also while it is not known */
-export function useSinceThen(connectionId: string): (path: string) => SinceThen {
+function useSinceThen(connectionId: string): (path: string) => SinceThen {
   const connections = useConnectionsStore();
   const dataDirs = useDataDirStore();
   const transfers = useTransfersStore();
@@ -66,5 +69,19 @@ export function useSinceThen(connectionId: string): (path: string) => SinceThen 
     }
     // Of a subtree that is gone, its top says so.
     return known.value.get(parentPath(path) ?? '') === 'gone' ? null : (known.value.get(path) ?? null);
+  };
+}
+
+/** Marks the rows of a data directory's tree whose nodes have since been changed or deleted. */
+export function useSinceThenDecorations({ connectionId, source }: ConnectionState): TreeDecorations {
+  if (source?.dataDir === undefined) return {};
+  const { t } = useText();
+  const sinceThen = useSinceThen(connectionId);
+  return {
+    badgeOf(path) {
+      const since = sinceThen(path);
+      if (since === null) return undefined;
+      return { text: t(`dataDir.since.${since}`), tooltip: t('dataDir.since.text'), isAlert: since === 'gone' };
+    },
   };
 }

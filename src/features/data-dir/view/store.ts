@@ -8,13 +8,10 @@ import type { ChangeQuery, LogSummary, MomentWish, PastSession, PutBackWish } fr
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
-import { useConfigurationStore } from '../../configuration/view/store.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { useCoordinationStore } from '../../coordination/view/store.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
-import { useLensesStore } from '../../lenses/view/store.ts';
 import { useProfilesStore } from '../../../app/view/stores/profiles.ts';
-import { useSearchStore } from '../../search/view/store.ts';
+import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
@@ -96,19 +93,8 @@ function sessionBook(connectionId: string): DataDirDesk['session'] {
 
 /** No view may go on showing another moment: what is cheap is read again, and what went through all nodes is dropped. */
 function followMoment(connectionId: string): void {
-  const coordination = useCoordinationStore();
-  const configuration = useConfigurationStore();
-  const lenses = useLensesStore();
   void useTreeStore().of(connectionId).refreshAll();
-  if (coordination.of(connectionId).report !== null) coordination.leaveSearch(connectionId);
-  if (configuration.of(connectionId).here !== null) void configuration.read(connectionId, 'here');
-  for (const product of lenses.of(connectionId).products)
-    if (lenses.readingOf(connectionId, product).report) void lenses.read(connectionId, product);
-  void lenses.find(connectionId);
-  const { search, space } = useSearchStore().of(connectionId);
-  for (const { walk } of [search, space]) walk.reset();
-  search.hits = [];
-  space.report = null;
+  for (const listener of sourceMovedListeners.items) listener(connectionId);
 }
 
 function createDesk(connectionId: string): DataDirDesk {

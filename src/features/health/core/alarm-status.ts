@@ -1,8 +1,8 @@
 /** Combines the status of an ensemble with its alarms. */
 
 import { isLeaderless, type EnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
-import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
 import type { Alarm } from '../contract.ts';
+import { AVAILABILITY_RULES } from './rules/rules.ts';
 
 /** Whether the status already contradicts an availability alarm, which ends only after a delay. */
 export function hasRecovered({ rule, code, servers }: Alarm, { health, states }: EnsembleStatus): boolean {
@@ -15,9 +15,12 @@ export function hasRecovered({ rule, code, servers }: Alarm, { health, states }:
   return servers.every((server) => states.get(server) === 'up' && !noted.includes(server));
 }
 
-/** The colour of an ensemble. It is never green while an alarm is active. */
-export function rateTone({ tone }: EnsembleHealth, active: readonly Alarm[]): EnsembleHealth['tone'] {
-  if (tone === 'bad' || active.length === 0) return tone;
+/** Whether an alarm turns the status of its ensemble red. */
+export function isCritical({ tone, rule }: Alarm): boolean {
   // A missing server is already reflected in the quorum's tone.
-  return active.some((alarm) => alarm.tone === 'wrong' && alarm.rule !== 'down') ? 'bad' : 'warning';
+  return tone === 'wrong' && rule !== 'down';
 }
+
+/** The verdict already says what the availability alarms say. Two leaders are not part of it. */
+export const isInVerdict = ({ rule, code }: Alarm): boolean =>
+  code !== 'twoLeaders' && AVAILABILITY_RULES.includes(rule);

@@ -1,3 +1,6 @@
 /** Adds the health feature to the UI. */
 
-export {};
+import { alarmSources } from '../../../app/view/stores/status-store.ts';
+import { listStatusAlarms } from './active-alarms.ts';
+
+alarmSources.add(listStatusAlarms);

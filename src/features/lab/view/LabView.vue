@@ -6,7 +6,7 @@ import { WALKTHROUGH_ROOT } from '../core/walkthroughs/walkthrough.ts';
 import { formatId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { useOverviewStore } from '../../overview/view/store.ts';
+import { treeSettledListeners } from '../../../app/view/stores/source-events.ts';
 import { useStageStore } from './store.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
@@ -34,7 +34,7 @@ watch(
   () => shown.value?.busy === 0 && connection.value?.state === 'connected',
   (atRest) => {
     if (!atRest) return;
-    void useOverviewStore().refresh(connectionId);
+    for (const listener of treeSettledListeners.items) listener(connectionId);
     if (shown.value?.walk) void showWalkthroughNodes();
   },
 );

@@ -2,7 +2,7 @@
 /** What is odd in what the overview has read anyway; nothing where nothing is. */
 import { computed } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
-import { AVAILABILITY_RULES } from '../../health/core/rules/rules.ts';
+import { listAlarmsBeyondVerdict } from '../../health/view/active-alarms.ts';
 import { wordFinding } from '../../health/view/monitoring-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -32,9 +32,10 @@ const missing = computed(() => (health.value === undefined ? [] : notesOf(health
 const held = computed(() => heldForGood(overview.of(connectionId).inhabitants ?? []));
 /** Who is missing is said already. */
 const alarms = computed(() =>
-  (ensembles.of(connectionId)?.alarms ?? [])
-    .filter(({ rule, code }) => code === 'twoLeaders' || !AVAILABILITY_RULES.includes(rule))
-    .map((alarm) => ({ ...alarm, ...wordFinding(alarm, connections.byId.get(connectionId)?.servers ?? []) })),
+  listAlarmsBeyondVerdict(connectionId).map((alarm) => ({
+    ...alarm,
+    ...wordFinding(alarm, connections.byId.get(connectionId)?.servers ?? []),
+  })),
 );
 /** The worst of each product that somebody has looked at. */
 const troubles = computed(() =>

@@ -1,3 +1,5 @@
 /** Adds the playground feature to the UI. */
 
-export {};
+import { recipeToolsSlot } from '../../coordination/view/extensions.ts';
+
+recipeToolsSlot.addLazy(() => import('./TryButton.vue'));

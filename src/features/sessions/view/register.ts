@@ -1,3 +1,9 @@
 /** Adds the sessions feature to the UI. */
 
-export {};
+import { ephemeralOwnerLinks } from '../../../app/view/components/node/extensions.ts';
+import { useSessionsStore } from './store.ts';
+
+ephemeralOwnerLinks.add({
+  label: 'sessions.owner',
+  open: (connectionId, sessionId) => void useSessionsStore().show(connectionId, sessionId),
+});

@@ -22,7 +22,8 @@ import { useOtherEnd } from './use-other-end.ts';
 import PreviewPane from './PreviewPane.vue';
 import TransferFields from './TransferFields.vue';
 import { isPutBack, routeOfJob } from '../../../app/view/components/jobs/job-words.ts';
-import { mayRemoveExtra, newForm, readRate, workOf, type TransferForm, type TransferKind } from './transfer-form.ts';
+import { readRate } from '../../../app/view/components/jobs/read-rate.ts';
+import { mayRemoveExtra, newForm, workOf, type TransferForm, type TransferKind } from './transfer-form.ts';
 import { useJobEnd } from '../../../app/view/components/jobs/use-job-end.ts';
 
 type WritingWork = Exclude<TransferWork, { kind: 'export' | 'compare' }>;

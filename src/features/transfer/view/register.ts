@@ -1,3 +1,6 @@
 /** Adds the transfer feature to the UI. */
 
-export {};
+import { jobConflictSlot } from '../../../app/view/components/jobs/extensions.ts';
+import OtherPolicy from './OtherPolicy.vue';
+
+jobConflictSlot.add(OtherPolicy);

@@ -129,12 +129,6 @@ export function withFormat(file: string, format: TransferForm['format']): string
   return format === 'zkui' ? file.replace(/\.jsonl(\.gz|\.zst)?$/i, '.txt') : file.replace(/\.txt$/i, '.jsonl.gz');
 }
 
-/** Nodes a second, or null for no limit.  */
-export function readRate(typed: string): number | null {
-  const rate = Number(typed);
-  return Number.isFinite(rate) && rate > 0 ? rate : null;
-}
-
 /**
  * The work of a form; null while something is missing or wrong, or both ends are one.
  *

@@ -6,20 +6,20 @@
 import { computed, onBeforeUnmount, ref, watch, type Ref } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
-import { useLocalEnsemblesStore } from '../../../../features/local-ensemble/view/store.ts';
+import { listLocalEnsembles } from '../../stores/local-servers.ts';
 
 /** Most servers answer sooner. */
 const SHOWN_AFTER_MS = 1_000;
 
 export function useUnreached(connection: () => ConnectionState | undefined): Readonly<Ref<boolean>> {
   const connections = useConnectionsStore();
-  const labs = useLocalEnsemblesStore();
   const shown = ref<boolean>(false);
   const waits = computed(() => {
     const state = connection();
     if (state === undefined || state.source !== undefined || healthOf(state) !== 'waiting') return false;
     return (
-      !connections.seen.has(state.connectionId) && labs.labs.every(({ profileId }) => profileId !== state.profileId)
+      !connections.seen.has(state.connectionId) &&
+      listLocalEnsembles().every(({ profileId }) => profileId !== state.profileId)
     );
   });
   let timer: ReturnType<typeof setTimeout> | undefined;

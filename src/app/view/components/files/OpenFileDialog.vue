@@ -5,7 +5,7 @@ import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf, isCancelled } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { useDataDirStore } from '../../../../features/data-dir/view/store.ts';
+import { fileOpenedListeners } from '../../stores/source-events.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
@@ -35,16 +35,10 @@ async function begin(edited: boolean): Promise<void> {
   nodes.value = 0;
   try {
     const from = workbench.shown;
-    const { connectionId, source } = await connections.openFile(
-      name,
-      edited,
-      (read) => (nodes.value = read),
-      abort.signal,
-    );
+    const opened = await connections.openFile(name, edited, (read) => (nodes.value = read), abort.signal);
     if (abort.signal.aborted) return;
-    // What is found in the files goes back to where somebody came from, unless they choose otherwise.
-    if (source?.dataDir && from && !from.source) useDataDirStore().of(connectionId).targetProfileId ??= from.profileId;
-    workbench.show(connectionId);
+    if (from) for (const listener of fileOpenedListeners.items) listener(opened, from);
+    workbench.show(opened.connectionId);
     emit('close');
   } catch (thrown) {
     if (!isCancelled(thrown)) failure.value = failureOf(thrown);

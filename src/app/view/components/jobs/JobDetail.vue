@@ -29,10 +29,11 @@ import JobConsistency from './JobConsistency.vue';
 import JobCounts from './JobCounts.vue';
 import JobProgress from './JobProgress.vue';
 import JobWarnings from './JobWarnings.vue';
-import OtherPolicy from '../../../../features/transfer/view/OtherPolicy.vue';
+import SlotOutlet from '../base/SlotOutlet.vue';
+import { jobConflictSlot } from './extensions.ts';
 import { saveAsFile } from '../node/files.ts';
 import { useItemWhat } from './item-what.ts';
-import { readRate } from '../../../../features/transfer/view/transfer-form.ts';
+import { readRate } from './read-rate.ts';
 import { useDownload } from './use-download.ts';
 import { below, endsAtOthers, isIncomplete, kindOfJob, nodeOfJob, pathsOfJob } from './job-words.ts';
 
@@ -194,7 +195,7 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
       </form>
       <p v-if="job.state === 'interrupted'" class="muted">{{ t('transfer.job.interruptedText') }}</p>
       <ErrorNote v-if="job.failure" :failure="job.failure">
-        <template v-if="endsAtOthers(job)" #default><OtherPolicy :job="job" /></template>
+        <template v-if="endsAtOthers(job)" #default><SlotOutlet :of="jobConflictSlot" :props="{ job }" /></template>
       </ErrorNote>
       <JobWarnings :warnings="job.warnings" />
       <JobConsistency :job="job" />

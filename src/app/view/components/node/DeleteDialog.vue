@@ -20,11 +20,12 @@ import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
+import SlotOutlet from '../base/SlotOutlet.vue';
 import Spinner from '../base/Spinner.vue';
 import TextField from '../base/TextField.vue';
-import NodeMeaning from '../../../../features/lenses/view/NodeMeaning.vue';
 import DeletePlan from './DeletePlan.vue';
 import DeleteReport from './DeleteReport.vue';
+import { nodeBannerSlot } from './extensions.ts';
 import NoteBar from './NoteBar.vue';
 import { useUndoAction } from '../history/use-undo-action.ts';
 import { useNodeAccess } from './use-node-access.ts';
@@ -201,7 +202,7 @@ onBeforeUnmount(() => {
 <template>
   <Dialog v-model:open="open" persistent :title="title" :width="560">
     <p class="path mono selectable">{{ visible(path) }}</p>
-    <NodeMeaning in-dialog :connection-id="connectionId" :path="path" :mzxid="undefined" />
+    <SlotOutlet :of="nodeBannerSlot" :props="{ connectionId, path, mzxid: undefined, inDialog: true }" />
     <Checkbox
       v-if="offersDescendants && phase !== 'done'"
       v-model="withDescendants"

@@ -1,35 +1,24 @@
 <script setup lang="ts">
 /** One open node: its data, Stat, ACL and watches, and what must be known about all of them. */
 import { Ellipsis, RefreshCw } from '@lucide/vue';
-import {
-  computed,
-  defineAsyncComponent,
-  onActivated,
-  onBeforeUnmount,
-  onDeactivated,
-  provide,
-  ref,
-  useTemplateRef,
-  watch,
-} from 'vue';
+import { computed, onActivated, onBeforeUnmount, onDeactivated, provide, ref, useTemplateRef, watch } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useNodeStore } from '../../stores/node.ts';
-import { useSessionsStore } from '../../../../features/sessions/view/store.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Badge from '../base/Badge.vue';
 import EmptyState from '../base/EmptyState.vue';
 import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
+import SlotOutlet from '../base/SlotOutlet.vue';
 import Spinner from '../base/Spinner.vue';
 import Tabs from '../base/Tabs.vue';
 import Term from '../base/Term.vue';
 import { useCommand } from '../base/use-command.ts';
 import HistoryView from '../history/HistoryView.vue';
-import NodeMeaning from '../../../../features/lenses/view/NodeMeaning.vue';
 import AclTab from './AclTab.vue';
 import ChildrenTab from './ChildrenTab.vue';
 import ConflictDialog from './ConflictDialog.vue';
@@ -39,13 +28,12 @@ import NodeBanners from './NodeBanners.vue';
 import StatTab from './StatTab.vue';
 import UnreadNode from './UnreadNode.vue';
 import WatchTab from './WatchTab.vue';
+import { ephemeralOwnerLinks, nodeBannerSlot, nodeTabs } from './extensions.ts';
 import { partToOpen, rememberPart, type NodePart } from './last-part.ts';
 import { PART_TOOLS } from './part-tools.ts';
 import ReadInfo from './ReadInfo.vue';
 import { useNodeAccess } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
-
-const LifeTab = defineAsyncComponent(() => import('../../../../features/data-dir/view/LifeTab.vue'));
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 
@@ -77,12 +65,16 @@ const moment = computed(() => {
   const source = connections.byId.get(connectionId)?.source;
   return source?.dataDir === undefined ? null : source.zxid;
 });
+const addedTabs = computed(() => {
+  const connection = connections.byId.get(connectionId);
+  return connection === undefined ? [] : nodeTabs.items.filter(({ when }) => when(connection));
+});
 const tabs = computed(() => [
   ...(childCount.value > 0
     ? [{ value: 'children' as const, label: t('node.tabs.children'), note: number(childCount.value) }]
     : []),
   ...partTabs.value,
-  ...(moment.value === null ? [] : [{ value: 'life' as const, label: t('dataDir.life.tab') }]),
+  ...addedTabs.value.map(({ id, label }) => ({ value: id, label: t(label) })),
 ]);
 /** Null until it is known what there is to see. */
 const part = ref<NodePart | null>(null);
@@ -92,8 +84,8 @@ const tools = useTemplateRef<HTMLElement>('tools');
 provide(PART_TOOLS, tools);
 const profileId = computed(() => connections.byId.get(connectionId)?.profileId);
 const menu = computed(() => nodeCommands.menu({ connectionId, path }, access.value.readOnly, false));
-const showOwner = (): unknown => useSessionsStore().show(connectionId, doc.value?.base?.stat.ephemeralOwner ?? 0n);
-const ephemeral = computed(() => (doc.value?.base?.stat.ephemeralOwner ?? 0n) !== 0n);
+const owner = computed(() => doc.value?.base?.stat.ephemeralOwner ?? 0n);
+const ephemeral = computed(() => owner.value !== 0n);
 const missing = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoNode');
 const denied = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoAuth');
 /** It may be seen with ADMIN alone, and by anybody on old servers. */
@@ -144,7 +136,7 @@ watch(moment, (zxid) => {
 watch(
   missing,
   (isMissing) => {
-    if (isMissing && moment.value !== null) part.value ??= 'life';
+    if (isMissing) part.value ??= addedTabs.value.find(({ isPreferred }) => isPreferred)?.id ?? null;
   },
   { immediate: true },
 );
@@ -177,7 +169,7 @@ useCommand(
 <template>
   <section class="node-view" :aria-label="t('node.label', { path })">
     <h2 class="sr-only">{{ visible(path) }}</h2>
-    <NodeMeaning :connection-id="connectionId" :path="path" :mzxid="doc?.base?.stat.mzxid" />
+    <SlotOutlet :of="nodeBannerSlot" :props="{ connectionId, path, mzxid: doc?.base?.stat.mzxid, inDialog: false }" />
     <template v-if="doc">
       <Tabs :model-value="shownPart" :label="t('node.tabs.label')" :tabs="tabs" @update:model-value="choose">
         <template #end>
@@ -185,14 +177,17 @@ useCommand(
             <Badge v-if="ephemeral"
               ><Term word="ephemeral">{{ t('node.delete.ephemeral') }}</Term></Badge
             >
-            <button
-              v-if="ephemeral && access.can.servers && shownPart === 'data'"
-              type="button"
-              class="link truncate"
-              @click="showOwner"
-            >
-              {{ t('sessions.owner') }}
-            </button>
+            <template v-if="ephemeral && access.can.servers && shownPart === 'data'">
+              <button
+                v-for="link in ephemeralOwnerLinks.items"
+                :key="link.label"
+                type="button"
+                class="link truncate"
+                @click="link.open(connectionId, owner)"
+              >
+                {{ t(link.label) }}
+              </button>
+            </template>
             <ReadInfo
               v-if="doc.base && (shownPart === 'children' || shownPart === 'stat')"
               :connection-id="connectionId"
@@ -252,7 +247,9 @@ useCommand(
             <EmptyState v-else :title="t('file.noAclsTitle')" :text="t('file.noAclsText')" />
           </div>
         </template>
-        <template #life><LifeTab :connection-id="connectionId" :path="path" /></template>
+        <template v-for="{ id, component } in addedTabs" :key="id" #[id]>
+          <component :is="component" :connection-id="connectionId" :path="path" />
+        </template>
         <template #watch><WatchTab :connection-id="connectionId" :path="path" /></template>
         <template #history><HistoryView v-if="profileId" :of="{ profileId, path }" /></template>
       </Tabs>

@@ -8,12 +8,12 @@ import { counterOf, epochOf, formatId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { useSessionsStore } from '../../../../features/sessions/view/store.ts';
 import Badge from '../base/Badge.vue';
 import IconButton from '../base/IconButton.vue';
 import Term from '../base/Term.vue';
 import Tooltip from '../base/Tooltip.vue';
 import { useCopy } from '../base/use-copy.ts';
+import { ephemeralOwnerLinks } from './extensions.ts';
 
 const { connectionId, stat, path, sessionId } = defineProps<{
   connectionId: string;
@@ -25,7 +25,6 @@ const { t } = useText();
 const copyText = useCopy();
 const { number, bytes, dateTime } = useFormat();
 const connections = useConnectionsStore();
-const sessions = useSessionsStore();
 
 type Field = keyof Stat;
 interface Row {
@@ -121,14 +120,17 @@ async function copy(field: string, text: string): Promise<void> {
           <td class="value selectable">
             <span class="mono main">{{ row.value }}</span>
             <Badge v-if="row.mine" tone="accent">{{ t('node.stat.thisSession') }}</Badge>
-            <button
-              v-if="row.field === 'ephemeralOwner' && hasClient"
-              type="button"
-              class="link"
-              @click="sessions.show(connectionId, stat.ephemeralOwner)"
-            >
-              {{ t('sessions.owner') }}
-            </button>
+            <template v-if="row.field === 'ephemeralOwner' && hasClient">
+              <button
+                v-for="link in ephemeralOwnerLinks.items"
+                :key="link.label"
+                type="button"
+                class="link"
+                @click="link.open(connectionId, stat.ephemeralOwner)"
+              >
+                {{ t(link.label) }}
+              </button>
+            </template>
             <span v-if="row.also" class="also numeric">
               <Term v-if="row.word" :word="row.word">{{ row.also }}</Term>
               <template v-else>{{ row.also }}</template>

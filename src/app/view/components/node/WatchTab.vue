@@ -7,8 +7,8 @@ import { isMissing, useFeedStore, type FeedEntry } from '../../stores/feed.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import EmptyState from '../base/EmptyState.vue';
-import SettingWatchers from '../../../../features/configuration/view/SettingWatchers.vue';
 import FeedLine from '../panels/FeedLine.vue';
+import { nodeWatchSlot } from './extensions.ts';
 import NoteBar from './NoteBar.vue';
 import WatchControls from './WatchControls.vue';
 
@@ -47,7 +47,14 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
     <div class="body">
       <h3 class="part-title">{{ t('node.watch.heading') }}</h3>
       <WatchControls :connection-id="connectionId" :path="path" />
-      <SettingWatchers :key="path" class="watchers" :connection-id="connectionId" :path="path" />
+      <component
+        :is="component"
+        v-for="{ key, component } in nodeWatchSlot.select({ connectionId, path })"
+        :key="`${key} ${path}`"
+        class="watchers"
+        :connection-id="connectionId"
+        :path="path"
+      />
       <h3 class="part-title">{{ t('node.watch.recent') }}</h3>
       <ul v-if="events.length > 0" class="events" :aria-label="t('node.watch.recent')">
         <li v-for="event in events" :key="event.seq"><FeedLine :entry="event" :show-path="event.path !== path" /></li>

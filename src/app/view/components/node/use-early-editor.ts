@@ -3,7 +3,7 @@
 import { watch } from 'vue';
 import { loadMonaco } from '../../editor/load-monaco.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { useLocalEnsemblesStore } from '../../../../features/local-ensemble/view/store.ts';
+import { listLocalEnsembles } from '../../stores/local-servers.ts';
 
 /** A page that waits for servers or for its first rows is idle, and the machine is not. */
 const CALM_MS = 1_000;
@@ -11,9 +11,8 @@ const CALM_MS = 1_000;
 /** Loads it once the start is over. */
 export function useEarlyEditor(): void {
   const app = useAppStore();
-  const local = useLocalEnsemblesStore();
   watch(
-    () => app.beginning || local.labs.some(({ state }) => state === 'starting'),
+    () => app.beginning || listLocalEnsembles().some(({ state }) => state === 'starting'),
     (starting, _before, onCleanup) => {
       if (starting) return;
       const timer = setTimeout(() => requestIdleCallback(() => void loadMonaco().catch(() => undefined)), CALM_MS);

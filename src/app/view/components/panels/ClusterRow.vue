@@ -8,34 +8,32 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { outliersOf, type Outlier } from '../../stores/cluster.ts';
 import { useHealthStore } from '../../stores/status-store.ts';
-import { useLocalEnsemblesStore } from '../../../../features/local-ensemble/view/store.ts';
 import Badge from '../base/Badge.vue';
 import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
 import Term from '../base/Term.vue';
 import { useHealthText } from '../status/use-health-text.ts';
-import { useServerMenu } from '../../../../features/local-ensemble/view/use-server-menu.ts';
 import { CLUSTER_COLUMNS } from './cluster-columns.ts';
+import { serverControlProviders } from './server-controls.ts';
 
 const { server, all, profileId } = defineProps<{
   server: ServerStatus;
   all: readonly ServerStatus[];
   profileId: string;
 }>();
-const { t, any, count } = useText();
+const { t, count } = useText();
 const { number, duration } = useFormat();
 const { explainFailure } = useHealthText();
 const ensembles = useHealthStore();
-const labs = useLocalEnsemblesStore();
-const menuOf = useServerMenu(false);
+const controlFinders = serverControlProviders.items.map((useProvider) => useProvider());
 
 /** A server that this app runs can be stopped and killed from here. */
-const local = computed(() => labs.serverAt(profileId, server.server));
+const local = computed(() => controlFinders.flatMap((find) => find(profileId, server.server) ?? [])[0]);
 
 const state = computed(() => ensembles.stateOf(profileId, server.server));
 /** Why a server that this app runs does not answer. */
 const endedHere = computed(() => {
-  const own = local.value?.server.state;
+  const own = local.value?.state;
   return own === undefined || own === 'running' ? null : own;
 });
 /** The colour of the row. */
@@ -64,12 +62,9 @@ const latency = computed(() => {
     range: t('panels.clusterPanel.latencyRange', { min: number(value.min), max: number(value.max) }),
   };
 });
-const why = computed(() => {
-  const known = local.value?.server.failure?.reason;
-  const ended = known === undefined || endedHere.value !== 'failed' ? undefined : any(known.key, known.params);
-  if (endedHere.value !== null) return ended ?? t(`localEnsemble.endedHere.${endedHere.value}`);
-  return explainFailure(state.value, server) ?? t(`health.state.${state.value}`);
-});
+const why = computed(
+  () => local.value?.downReason ?? explainFailure(state.value, server) ?? t(`health.state.${state.value}`),
+);
 const synced = computed(() =>
   server.syncedFollowers === null ? undefined : count('panels.clusterPanel.synced', server.syncedFollowers),
 );
@@ -95,12 +90,8 @@ const refused = computed(() =>
         <Badge v-if="server.current" tone="accent" :icon="MapPin" :title="t('panels.clusterPanel.here')"
           ><span class="here">{{ t('panels.clusterPanel.here') }}</span></Badge
         >
-        <Menu v-if="local" :items="menuOf(local.lab, local.server)">
-          <IconButton
-            size="small"
-            :icon="Ellipsis"
-            :label="t('localEnsemble.actionsOfServer', { id: local.server.id, name: local.lab.name })"
-          />
+        <Menu v-if="local" :items="local.menu">
+          <IconButton size="small" :icon="Ellipsis" :label="local.menuLabel" />
         </Menu>
         <span class="sr-only">{{ t(`health.state.${state}`) }}</span>
       </span>

@@ -7,7 +7,7 @@ import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useHealthStore } from '../../stores/status-store.ts';
-import { useLocalEnsemblesStore } from '../../../../features/local-ensemble/view/store.ts';
+import { listLocalEnsembles } from '../../stores/local-servers.ts';
 import { useHealthText } from './use-health-text.ts';
 
 const SETTLED_AFTER_MS = 1_500;
@@ -16,13 +16,12 @@ const { t, language } = useText();
 const { line } = useHealthText();
 const connections = useConnectionsStore();
 const health = useHealthStore();
-const labs = useLocalEnsemblesStore();
 
 const news = ref<string>('');
 /** By profile: an ensemble that is open and runs here is told of once. */
 const now = computed<ReadonlyMap<string, string>>(() => {
   const out = new Map<string, string>();
-  for (const lab of labs.labs) {
+  for (const lab of listLocalEnsembles()) {
     const view = health.ofLab(lab);
     if (view !== null) out.set(lab.profileId, t('health.news', { name: lab.name, text: line(view) }));
   }

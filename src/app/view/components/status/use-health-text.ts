@@ -1,7 +1,6 @@
 /** The words for an ensemble's health: brief for a tab, a line for the status line, everything for who asks. */
 
 import type { ServerStatus } from '../../../contract/cluster.ts';
-import { AVAILABILITY_RULES } from '../../../../features/health/core/rules/rules.ts';
 import type { TextParams } from '../../i18n/use-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -78,9 +77,8 @@ export function useHealthText(): HealthText {
       ? t('health.healthy', paramsOf(health))
       : count('health.healthyObserved', observers, paramsOf(health));
 
-  /** The verdict already says what the availability alarms say. Two leaders are not part of it. */
   function alarmCount({ alarms }: HealthView): string[] {
-    const { length } = alarms.filter(({ rule, code }) => code === 'twoLeaders' || !AVAILABILITY_RULES.includes(rule));
+    const { length } = alarms.filter(({ isInVerdict }) => !isInVerdict);
     return length === 0 ? [] : [count('health.alarms.count', length)];
   }
 

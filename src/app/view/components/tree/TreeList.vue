@@ -5,9 +5,9 @@ import { visible } from '../../../../core/model/visible-text.ts';
 import type { ChosenRows } from '../../base/chosen-rows.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import type { SinceThen } from '../../../../features/data-dir/view/since-then.ts';
 import { pathOfKey, type TreeSession } from '../../stores/tree.ts';
 import RowList from '../base/RowList.vue';
+import type { TreeDecorations } from './decorations.ts';
 import { rowView, type RowView } from './row-view.ts';
 import { treeKeys } from './tree-keys.ts';
 import TreeRow from './TreeRow.vue';
@@ -17,22 +17,14 @@ import { useRowClicks } from './use-row-clicks.ts';
 const ROW_PX = 22;
 const COMFORTABLE_ROW_PX = 26;
 
-const {
-  tree,
-  selected,
-  watched,
-  sinceThen = undefined,
-} = defineProps<{
+const { tree, selected, watched, decorations } = defineProps<{
   tree: TreeSession;
   label: string;
   /** The path of the node that is open. */
   selected: string | null;
   watched: ReadonlySet<string>;
-  /** What lenses found, by path. */
-  troubles: ReadonlyMap<string, string>;
+  decorations: Required<TreeDecorations>;
   chroot: string;
-  /** Of a past tree: what became of a node in the live ensemble. */
-  sinceThen?: ((path: string) => SinceThen) | undefined;
 }>();
 const chosen = defineModel<ChosenRows>('chosen', { required: true });
 const emit = defineEmits<{ open: [path: string, keep: boolean]; note: [path: string]; menu: [path: string | null] }>();
@@ -178,10 +170,10 @@ defineExpose({ focus: () => list.value?.focus() });
   >
     <TreeRow
       :view="view"
-      :since="sinceThen?.(view.path) ?? null"
+      :badge="decorations.badgeOf(view.path)"
       :chroot="chroot"
       :watched="watched.has(view.path)"
-      :trouble="troubles.get(view.path)"
+      :trouble="decorations.problemOf(view.path)"
       @toggle="clicks.toggle(view)"
       @note="emit('note', view.path)"
     />

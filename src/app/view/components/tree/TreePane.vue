@@ -9,10 +9,8 @@ import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { abilitiesOf, healthOf } from '../../stores/connections.ts';
 import { useNodeStore } from '../../stores/node.ts';
-import { useSinceThen } from '../../../../features/data-dir/view/since-then.ts';
 import { pathOfKey, useTreeStore } from '../../stores/tree.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
-import { useLensesStore } from '../../../../features/lenses/view/store.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ContextMenu from '../base/ContextMenu.vue';
 import EmptyState from '../base/EmptyState.vue';
@@ -23,7 +21,7 @@ import { useCommand } from '../base/use-command.ts';
 import { useManyCommands } from '../node/use-many-commands.ts';
 import { useNodeCommands } from '../node/use-node-commands.ts';
 import ChosenBar from '../patterns/ChosenBar.vue';
-import { worded } from '../../../../features/lenses/view/lens-text.ts';
+import { useTreeDecorations } from './decorations.ts';
 import TreeList from './TreeList.vue';
 import { useTreeCommands } from './use-tree-commands.ts';
 
@@ -41,23 +39,13 @@ const tree = useTreeStore().of(connection.connectionId);
 const list = useTemplateRef<{ focus: () => void }>('list');
 const filterInput = useTemplateRef<HTMLInputElement>('filterInput');
 const selected = computed(() => workbench.activePath(id.value));
-const lenses = useLensesStore();
-const troubles = computed(
-  () =>
-    new Map(
-      lenses
-        .troubles(id.value)
-        .toReversed()
-        .flatMap(({ paths, title }) => paths.map((path) => [path, worded(title)] as const)),
-    ),
-);
+const decorations = useTreeDecorations(connection);
 const watched = computed(() => new Set(watches.standing(id.value).map(({ path }) => path)));
 const rowCount = computed(() => {
   void tree.version.value;
   return tree.model.rowCount;
 });
 const can = abilitiesOf(connection);
-const sinceThen = connection.source?.dataDir && useSinceThen(connection.connectionId);
 if (can.watch) void watches.track(connection.connectionId).catch(() => undefined);
 
 const filter = ref<string>(tree.model.query);
@@ -223,8 +211,7 @@ useCommand('filterTree', () => filterInput.value?.select());
           v-else
           ref="list"
           v-model:chosen="chosen"
-          :troubles="troubles"
-          :since-then="sinceThen"
+          :decorations="decorations"
           :tree="tree"
           :label="t('tree.label', { name: connection.name })"
           :selected="selected"

@@ -3,11 +3,11 @@
 import { ChevronRight, CircleAlert, Eye, Lock, RefreshCw, Zap } from '@lucide/vue';
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
-import type { SinceThen } from '../../../../features/data-dir/view/since-then.ts';
 import NodeName from '../base/NodeName.vue';
 import Spinner from '../base/Spinner.vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
+import type { TreeBadge } from './decorations.ts';
 import type { RowView } from './row-view.ts';
 
 const { view, chroot } = defineProps<{
@@ -15,7 +15,7 @@ const { view, chroot } = defineProps<{
   watched: boolean;
   trouble?: string | undefined;
   chroot: string;
-  since: SinceThen;
+  badge?: TreeBadge | undefined;
 }>();
 const emit = defineEmits<{ toggle: []; note: [] }>();
 
@@ -75,9 +75,7 @@ const action = computed(() => {
         <Eye v-if="watched" class="watched" :size="12" :aria-label="t('tree.marks.watched')" />
         <Zap v-if="view.ephemeral" class="ephemeral" :size="12" :aria-label="t('tree.marks.ephemeral')" />
         <Lock v-if="view.locked" class="lock" :size="12" :aria-label="t('tree.marks.locked')" />
-        <span v-if="since" class="word" :class="{ alert: since === 'gone' }" :title="t('dataDir.since.text')">{{
-          t(`dataDir.since.${since}`)
-        }}</span>
+        <span v-if="badge" class="word" :class="{ alert: badge.isAlert }" :title="badge.tooltip">{{ badge.text }}</span>
         <span v-if="view.gone" class="word">{{ t(view.ofRoot ? 'tree.marks.missing' : 'tree.marks.gone') }}</span>
         {{ ' '
         }}<span

@@ -5,9 +5,9 @@ import { readValue, type Reading } from '../../../../core/values/readers.ts';
 import { isSecret } from '../../../../core/values/secrets.ts';
 import { settleEdits } from '../../base/pending-edits.ts';
 import { hasJsonTable } from '../../editor/value/json-tables.ts';
-import { useLensesStore } from '../../../../features/lenses/view/store.ts';
 import { isDirty, type NodeDoc } from '../../stores/node.ts';
 import type { Look } from '../../stores/value-views.ts';
+import { secretDetectors } from '../node/extensions.ts';
 import { layoutOf } from '../node/use-look.ts';
 import type { ValueView } from '../node/use-value-view.ts';
 import type { Layers } from './use-layers.ts';
@@ -47,8 +47,8 @@ export function useReading(
     () =>
       reading.value?.text ?? (view.detected.value.kind === 'binary' ? null : (view.detected.value.form?.text ?? '')),
   );
-  const lenses = useLensesStore();
-  const isWhollySecret = (): boolean => isSecret(doc().path) || lenses.isSecret(doc().connectionId, doc().path);
+  const isWhollySecret = (): boolean =>
+    isSecret(doc().path) || secretDetectors.items.some((detect) => detect(doc().connectionId, doc().path));
   const secrets = useSecrets(
     () => doc().path,
     () => [detectedText.value],

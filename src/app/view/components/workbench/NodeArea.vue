@@ -9,6 +9,7 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
+import { nodeWatchSlot } from '../node/extensions.ts';
 import NodeTabs from './NodeTabs.vue';
 import { HOME_VIEW, VIEWS, viewsOf } from '../../base/views.ts';
 
@@ -20,7 +21,7 @@ const { t } = useText();
 const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
-const NodeView = defineAsyncComponent(() => import('../node/NodeView.vue'));
+const NodeView = defineAsyncComponent(() => nodeWatchSlot.loadWith(import('../node/NodeView.vue')));
 const home = computed(() =>
   viewsOf(connections.byId.get(connectionId)).some(({ name }) => name === HOME_VIEW) ? HOME_VIEW : null,
 );

@@ -11,7 +11,8 @@ import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
 import { whileOnScreen } from '../../../../app/view/components/base/use-on-screen.ts';
 import { useSourceTime } from '../../../../app/view/components/base/use-source-time.ts';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
-import TryButton from '../../../playground/view/TryButton.vue';
+import SlotOutlet from '../../../../app/view/components/base/SlotOutlet.vue';
+import { recipeToolsSlot } from '../extensions.ts';
 import GapNote from '../../../sessions/view/GapNote.vue';
 import MissingSetting from '../../../sessions/view/MissingSetting.vue';
 import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
@@ -183,7 +184,7 @@ whileOnScreen(
   >
     <template #tools>
       <FilterField v-if="all.length > 0" v-model="typed" :label="t('locks.filter')" />
-      <TryButton :connection-id="connectionId" recipe="lock" />
+      <SlotOutlet :of="recipeToolsSlot" :props="{ connectionId, recipe: 'lock' }" />
     </template>
     <template #about><CoordinationAbout :connection-id="connectionId" @further="searching = true" /></template>
 

@@ -15,7 +15,8 @@ import FindingList from '../locks/FindingList.vue';
 import { findingsOf, matching } from '../locks/lock-rows.ts';
 import SearchDialog from '../locks/SearchDialog.vue';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
-import TryButton from '../../../playground/view/TryButton.vue';
+import SlotOutlet from '../../../../app/view/components/base/SlotOutlet.vue';
+import { recipeToolsSlot } from '../extensions.ts';
 import MissingSetting from '../../../sessions/view/MissingSetting.vue';
 import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
@@ -143,7 +144,7 @@ whileOnScreen(
     <template #tools>
       <FilterField v-if="services.length + naming.length > 0" v-model="typed" :label="t('services.filter')" />
       <Button v-if="access.canWrite" size="small" @click="registering = true">{{ t('services.register.open') }}</Button>
-      <TryButton :connection-id="connectionId" recipe="service" />
+      <SlotOutlet :of="recipeToolsSlot" :props="{ connectionId, recipe: 'service' }" />
     </template>
     <template #about><CoordinationAbout :connection-id="connectionId" @further="searching = true" /></template>
 

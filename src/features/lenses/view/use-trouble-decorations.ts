@@ -1,0 +1,22 @@
+/** Marks the rows of the tree at which a lens has found a problem. */
+
+import { computed } from 'vue';
+import type { ConnectionState } from '../../../app/contract/connections.ts';
+import type { TreeDecorations } from '../../../app/view/components/tree/decorations.ts';
+import { worded } from './lens-text.ts';
+import { useLensesStore } from './store.ts';
+
+export function useTroubleDecorations({ connectionId }: ConnectionState): TreeDecorations {
+  const lenses = useLensesStore();
+  /** What lenses found, by path. */
+  const troubles = computed(
+    () =>
+      new Map(
+        lenses
+          .troubles(connectionId)
+          .toReversed()
+          .flatMap(({ paths, title }) => paths.map((path) => [path, worded(title)] as const)),
+      ),
+  );
+  return { problemOf: (path) => troubles.value.get(path) };
+}

@@ -1,0 +1,32 @@
+/** The state and the menu of a local server, for its row in the cluster panel. */
+
+import type { FindServerControls } from '../../../app/view/components/panels/server-controls.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import type { LabServer } from '../contract.ts';
+import { useLocalEnsemblesStore } from './store.ts';
+import { useServerMenu } from './use-server-menu.ts';
+
+export function useServerControls(): FindServerControls {
+  const { t, any } = useText();
+  const labs = useLocalEnsemblesStore();
+  const menuOf = useServerMenu(false);
+
+  function explainDown({ state, failure }: LabServer): string | null {
+    if (state === 'running') return null;
+    const known = failure?.reason;
+    const ended = known === undefined || state !== 'failed' ? undefined : any(known.key, known.params);
+    return ended ?? t(`localEnsemble.endedHere.${state}`);
+  }
+
+  return (profileId, address) => {
+    const found = labs.serverAt(profileId, address);
+    if (found === null) return null;
+    const { lab, server } = found;
+    return {
+      state: server.state,
+      downReason: explainDown(server),
+      menuLabel: t('localEnsemble.actionsOfServer', { id: server.id, name: lab.name }),
+      menu: menuOf(lab, server),
+    };
+  };
+}
