@@ -1,4 +1,4 @@
-/** The words of transfer commands, each read and checked: sides, credentials, numbers. */
+/** Parsers for the arguments that several commands share: connect strings, paths, credentials and numbers. */
 
 import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
@@ -6,10 +6,17 @@ import { errorMessage } from '../../core/base/thrown.ts';
 import { readVisible } from '../../core/model/visible-text.ts';
 import { connectProblem, readConnectString } from '../../core/model/connect-string.ts';
 import { pathProblem } from '../../core/model/zpath.ts';
-import { POLICIES, type Policy } from '../../core/transfer/api.ts';
 import { linesOf } from '../node/password-file.ts';
 import { namesFiles } from './server-files/words.ts';
-import { SAVED, type AuthText, type FileText, type LiveText, type SideText } from '../../features/transfer/cli/typed-command.ts';
+
+/** Stands where the connect string of a saved connection comes. */
+export const SAVED = '(saved)';
+
+/** Credentials as an auth packet carries them. */
+export interface AuthText {
+  readonly scheme: string;
+  readonly credentials: string;
+}
 
 const REQUEST_BYTES_MAX = 0x7fff_ffff;
 
@@ -32,17 +39,6 @@ export function readPath(text: string): string {
   const problem = pathProblem(path);
   if (problem !== null) throw new InvalidArgumentError(`'${text}': ${problem}.`);
   return path;
-}
-
-/** A subtree of an ensemble, which may be that of a saved connection. @throws InvalidArgumentError */
-export function readLive(connect: string, path: string): LiveText {
-  return { kind: 'live', connect: readSource(connect), path: readPath(path) };
-}
-
-/** A part of a file, relative or with a slash before it. @returns relative @throws InvalidArgumentError */
-export function readPart(text: string): string {
-  const path = readPath(text.startsWith('/') ? text : `/${text}`);
-  return path.slice(1);
 }
 
 /** `scheme:credentials` each; digest's are `user:password`. @throws InvalidArgumentError, which does not repeat them */
@@ -72,13 +68,6 @@ function linesOfFile(file: string): readonly string[] {
   }
 }
 
-/** @throws InvalidArgumentError */
-export function readPolicy(text: string): Policy {
-  const policy = POLICIES.find((each) => each === text);
-  if (policy === undefined) throw new InvalidArgumentError(`It must be one of ${POLICIES.join(', ')}.`);
-  return policy;
-}
-
 /** Nodes a second. @throws InvalidArgumentError */
 export function readRate(text: string): number {
   const rate = Number(text);
@@ -103,28 +92,9 @@ export function readBytes(text: string): number {
   return bytes;
 }
 
-/** A file as a side. @param edited whether it was changed on purpose */
-export const fileText = (file: string, part: string, edited: boolean): FileText => ({
-  kind: 'file',
-  file,
-  part,
-  ...(edited ? { edited } : {}),
-});
-
-/**
- * The two sides of `diff`: a file is one word, a subtree two (connect string and path). A connect string never begins
- * with a slash, so that three words are told apart by the second.
- *
- * @throws InvalidArgumentError
- */
-export function readSides(words: readonly string[], part: string, edited = false): readonly [SideText, SideText] {
-  const [first = '', second = '', third = '', fourth = ''] = words;
-  const file = (name: string): SideText => fileText(name, part, edited);
-  if (words.length === 2) return [file(first), file(second)];
-  if (words.length === 4) return [readLive(first, second), readLive(third, fourth)];
-  if (words.length !== 3) throw new InvalidArgumentError('Two sides are needed, each a FILE or a <connect> <path>.');
-  const beginsWithExport = /\.(?:jsonl?|txt)(?:\.gz|\.zst)?$/i.test(first) && namesFiles(second);
-  return second.startsWith('/') && !beginsWithExport
-    ? [readLive(first, second), file(third)]
-    : [file(first), readLive(second, third)];
+/** Accepts 0, which stands for any free port. @throws InvalidArgumentError */
+export function readPort(text: string): number {
+  const port = Number(text);
+  if (!/^\d{1,5}$/.test(text) || port > 65_535) throw new InvalidArgumentError('It must be a number from 0 to 65535.');
+  return port;
 }

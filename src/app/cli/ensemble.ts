@@ -22,7 +22,7 @@ import { appFiles } from '../node/app-files.ts';
 import { computeAttemptTimeoutMs } from './access/attempt-timeout.ts';
 import { listening } from './access/help.ts';
 import { withTimeout } from '../../core/tasks/cancel.ts';
-import type { AuthText } from '../../features/transfer/cli/typed-command.ts';
+import type { AuthText } from './arguments.ts';
 
 const CHROOT_TIMEOUT_MS = 5_000;
 /** A transfer keeps up to this many requests under way, and a few of its own besides. */

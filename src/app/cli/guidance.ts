@@ -4,39 +4,15 @@ import type { Command } from 'commander';
 import { connectProblem } from '../../core/model/connect-string.ts';
 import { oneLine } from '../../core/model/visible-text.ts';
 import { NO_PASSWORDS } from './access/access-options.ts';
+import type { CommandSyntax, ParsedCommand } from './registration.ts';
 
-const GROUPS = {
-  'The app and the console:': ['open', 'serve', 'sh', 'connections'],
-  'Subtrees:': ['export', 'import', 'diff', 'copy', 'move', 'delete'],
-  'What is there, and whose it is:': ['sessions', 'who', 'locks', 'find', 'du', 'lens'],
-  'Health:': ['check', 'watch', 'rules'],
-  "A server's files:": ['log', 'inspect'],
-  'Servers on this machine:': ['ensemble', 'demo', 'lab', 'server'],
-};
 const LOGIN_PROBLEM = connectProblem({ what: 'login', entry: '' });
 const LOGIN_ADVICE = 'Set ZOOSCOPE_AUTH=digest:USER:PASSWORD, or use --sasl USER or --connection NAME.';
-/** What people who know zkCli try first. */
-const OF_THE_CONSOLE = [
-  'ls',
-  'get',
-  'set',
-  'create',
-  'stat',
-  'tree',
-  'rm',
-  'rmr',
-  'deleteall',
-  'getAcl',
-  'setAcl',
-  'srvr',
-  'mntr',
-  'ruok',
-];
 
 /** Lists the commands by what they are for, and by their names alone, so that the list fits a terminal. */
-export function groupCommands(program: Command): void {
-  for (const [heading, names] of Object.entries(GROUPS)) {
-    for (const command of program.commands) if (names.includes(command.name())) command.helpGroup(heading);
+export function groupCommands(program: Command, syntaxes: readonly CommandSyntax<ParsedCommand>[]): void {
+  for (const { group, names } of syntaxes) {
+    for (const command of program.commands) if (names.includes(command.name())) command.helpGroup(group);
   }
   program
     .configureHelp({ subcommandTerm: (command) => command.name() })
@@ -44,10 +20,9 @@ export function groupCommands(program: Command): void {
 }
 
 /** @param known all commands */
-export function unknownCommand(word: string, known: readonly string[]): string {
-  const advice = OF_THE_CONSOLE.includes(word)
-    ? `the console has it: zooscope sh <connect> ${word}`
-    : `there are ${known.join(', ')}`;
+export function unknownCommand(word: string, known: readonly CommandSyntax<ParsedCommand>[]): string {
+  const [alternative] = known.flatMap((syntax) => syntax.suggestAlternative?.(word) ?? []);
+  const advice = alternative ?? `there are ${known.flatMap(({ names }) => names).join(', ')}`;
   return `zooscope: unknown command '${oneLine(word)}'; ${advice}\n`;
 }
 

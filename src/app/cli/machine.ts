@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { delimiter, isAbsolute, join } from 'node:path';
-import { isExecutable } from '../../features/local-ensemble/node/apache/search.ts';
+import { isExecutable } from '../../platform/files/executable.ts';
 
 /** How a program ended; `code` is null when it could not be started or a signal ended it. */
 export interface ProgramEnd {

@@ -13,9 +13,8 @@ import { parseConnectString } from '../../core/client/connect-string.ts';
 import { fourLetterWord } from '../../core/client/four-letter.ts';
 import { direct, type Access } from '../contract/access.ts';
 import type { Profile } from '../contract/connections.ts';
-import { isAnswer, UsageError, ZooError } from '../../core/model/errors.ts';
+import { isAnswer, ZooError } from '../../core/model/errors.ts';
 import { oneLine } from '../../core/model/visible-text.ts';
-import type { PastTree } from '../../features/data-dir/core/past-tree.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
 import { nodeStore } from '../../platform/files/node-store.ts';
@@ -30,12 +29,10 @@ import { openAccess } from './access/open-access.ts';
 import { passwordsOf, type Environment } from './access/passwords.ts';
 import { openedAt } from './access/saved-passwords.ts';
 import { tellWaiting } from './access/waiting.ts';
-import type { FilesParts } from '../../features/data-dir/cli/open-files.ts';
-import { isFiles } from './server-files/words.ts';
 import type { Terminal } from './terminal.ts';
 import { ensembleSource, type EnsembleOptions } from './ensemble.ts';
 import { terminalAsker } from './way-questions.ts';
-import type { LookText } from '../../features/sessions/cli/command.ts';
+import type { LookText } from './one-ensemble-options.ts';
 
 const SESSION_TIMEOUT_MS = 30_000;
 const FIRST_ANSWER_MS = 3_000;
@@ -56,8 +53,6 @@ export interface OneEnsemble {
   /** The servers demand a login, and none was given. */
   readonly lacksLogin?: boolean;
   readonly asking: Asking;
-  /** Where a server's files stand for it: their tree. It has no servers then, and writes are answered with NotReadOnly. */
-  readonly past?: PastTree;
   /** The servers' jute.maxbuffer, as far as a saved connection knows it. */
   readonly requestBytesMax: number;
   /** Why it is not reached, in one line; null where no reason is known. */
@@ -95,7 +90,7 @@ export function noSessionText(ensemble: OneEnsemble): string {
  */
 export async function openEnsemble(at: LookText, parts: OpenParts): Promise<OneEnsemble> {
   const ensemble = await connectEnsemble(at, parts);
-  if (!ensemble.stands || ensemble.past !== undefined) return ensemble;
+  if (!ensemble.stands) return ensemble;
   const lacksLogin = await withTimeout(
     nodeClock,
     FIRST_ANSWER_MS,
@@ -110,8 +105,7 @@ export async function openEnsemble(at: LookText, parts: OpenParts): Promise<OneE
 
 /** Sends no request, since a console may begin with `addauth`. @throws UsageError for what cannot be opened as it was said; CancelledError */
 export async function connectEnsemble(at: LookText, parts: OpenParts): Promise<OneEnsemble> {
-  const { dataDirectory, logger, stderr, signal } = parts;
-  if (isFiles(at.connect)) return openFiles(at, { dataDirectory, stderr, signal });
+  const { logger, stderr, signal } = parts;
   const { connect, profile, options } = await resolveTarget(at, parts);
   const { way, settings, requestBytesMax } = options;
   const source = await ensembleSource({ ...options, connect }, logger);
@@ -203,34 +197,6 @@ const withLikelyCause = (trouble: string | null): string | null =>
   trouble !== null && TURNED_AWAY.test(trouble)
     ? `${trouble} (a server does so while it has no leader, and when this machine has used up maxClientCnxns)`
     : trouble;
-
-async function openFiles({ connect, moment }: LookText, parts: FilesParts): Promise<OneEnsemble> {
-  const { readTree, sideOfTree } = await import('../../features/data-dir/cli/open-files.ts');
-  const past = await readTree(connect, moment, parts);
-  const { source } = sideOfTree(connect, past, '/');
-  const client = await source.open();
-  await client.ready();
-  const ask = (): Promise<string> => Promise.reject(new UsageError('NoServers', 'files have no servers to ask'));
-  const asking: Asking = {
-    clock: nodeClock,
-    servers: [],
-    ask,
-    askAdmin: ask,
-    refused: new Map(),
-    config: () => Promise.resolve(''),
-  };
-  return {
-    connect,
-    client,
-    past,
-    asking,
-    stands: true,
-    requestBytesMax: source.requestBytesMax,
-    openSession: () => source.open(),
-    trouble: () => null,
-    close: () => client.close(),
-  };
-}
 
 function askingBy(
   transport: Parameters<typeof fourLetterWord>[0],

@@ -34,3 +34,17 @@ export function timeText(ms: number): string {
   const rest = `${hours > 0 ? two(Math.floor(seconds / 60) % 60) : Math.floor(seconds / 60)}:${two(seconds % 60)}`;
   return hours > 0 ? `${hours}:${rest}` : rest;
 }
+
+const SECOND = 1_000;
+const AGE_UNITS = [
+  [86_400 * SECOND, 'd'],
+  [3_600 * SECOND, 'h'],
+  [60 * SECOND, 'min'],
+  [SECOND, 's'],
+] as const;
+
+/** `3 d`, `12 min`, `0 s`. */
+export function ageText(ms: number): string {
+  const [size, unit] = AGE_UNITS.find(([each]) => ms >= each) ?? [SECOND, 's'];
+  return `${Math.max(0, Math.floor(ms / size))} ${unit}`;
+}

@@ -19,3 +19,12 @@ export function cautionWords({ kind, path, others = [], more }: Told): {
     paths: [path, ...others].map((each) => visible(each)).join(', '),
   };
 }
+
+/** The English sentences, which the console and the command line share. */
+export const CAUTION_ENGLISH = {
+  'caution.secrets': 'The file holds what looks like secrets, in {paths}. It is not encrypted: mind who gets it.',
+  'caution.moreSecrets':
+    'The file holds what looks like secrets, in {paths} and in more nodes. It is not encrypted: mind who gets it.',
+  'caution.sequence':
+    'Sequence counters cannot be copied: new sequential nodes below {paths}, and parents like it, will sort before the copied ones or clash with them.',
+};

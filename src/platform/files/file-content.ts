@@ -2,15 +2,16 @@
 
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { constants, gunzipSync } from 'node:zlib';
-import type { FileContent } from '../../features/data-dir/core/ports.ts';
 
 /** Enough for a gzip header with a file name, followed by the first tar header. */
 export const HEAD_BYTES = 4_096;
 
 export interface Content {
-  readonly kind: FileContent['kind'] | 'tar' | 'zip';
-  readonly compression: FileContent['compression'];
+  readonly kind: 'snapshot' | 'log' | 'other' | 'unreadable' | 'tar' | 'zip';
+  readonly compression: 'gz' | 'snappy' | null;
 }
+
+type NonArchiveContent = Content & { readonly kind: Exclude<Content['kind'], 'tar' | 'zip'> };
 
 const readText = (head: Uint8Array, from: number, to: number): string =>
   String.fromCharCode(...head.subarray(from, to));
@@ -56,7 +57,7 @@ export function classifyFile(path: string): Content {
 export const hasServerContent = (path: string): boolean => !['other', 'unreadable'].includes(classifyFile(path).kind);
 
 /** An archive within a data directory is not opened. */
-export const toFileContent = ({ kind, compression }: Content): FileContent => ({
+export const toFileContent = ({ kind, compression }: Content): NonArchiveContent => ({
   kind: kind === 'tar' || kind === 'zip' ? 'other' : kind,
   compression,
 });

@@ -17,7 +17,7 @@ import { authInfoOf } from '../../service/profiles/credentials.ts';
 import { profileByName } from '../../service/profiles/by-name.ts';
 import { createNeeds } from '../../service/profiles/needs.ts';
 import { readProfiles } from '../../service/profiles/profiles-service.ts';
-import type { AuthText } from '../../../features/transfer/cli/typed-command.ts';
+import type { AuthText } from '../arguments.ts';
 import { passwordsMissing, variableOf, type Passwords, type Wanted } from './passwords.ts';
 import type { AccessText } from './access-options.ts';
 

@@ -21,10 +21,10 @@ import { createProfiles, readProfiles, type ProfilesService } from '../../servic
 import { openAppSecrets } from '../../node/app-secrets.ts';
 import { openedAt } from '../access/saved-passwords.ts';
 import { jsonLine } from '../json.ts';
-import { table } from '../../../features/sessions/cli/text.ts';
 import type { Terminal } from '../terminal.ts';
 import { checkPipedInput } from '../windows-pipes.ts';
 import { writeOutputFile } from '../write-output-file.ts';
+import { table } from '../table.ts';
 import type { ConnectionsCommand, ExportTask, ImportTask } from './command.ts';
 
 export interface ConnectionsOptions {

@@ -3,8 +3,8 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { namesConnection } from '../../../app/cli/access/access-options.ts';
 import type { Environment } from '../../../app/cli/access/passwords.ts';
-import { lookTextOf, sharedOptions, type LookText } from '../../sessions/cli/command.ts';
-import { SAVED } from '../../transfer/cli/typed-command.ts';
+import { SAVED } from '../../../app/cli/arguments.ts';
+import { lookTextOf, sharedOptions, type LookText } from '../../../app/cli/one-ensemble-options.ts';
 
 export interface ShCommand {
   readonly kind: 'sh';
@@ -33,6 +33,23 @@ const OTHER_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
   ['--connect-timeout', ['--timeout']],
   ['--tunnel', ['--ssh']],
 ]);
+/** What people who know zkCli try first. */
+const OF_THE_CONSOLE = [
+  'ls',
+  'get',
+  'set',
+  'create',
+  'stat',
+  'tree',
+  'rm',
+  'rmr',
+  'deleteall',
+  'getAcl',
+  'setAcl',
+  'srvr',
+  'mntr',
+  'ruok',
+];
 
 const MORE = `
   zooscope sh zk-1:2181                       type commands; "help" lists them
@@ -58,6 +75,10 @@ const options = (): Option[] => [
   ...sharedOptions(),
 ];
 
+/** Points a user who typed a zkCli command as a command of `zooscope` to the console. */
+export const suggestConsole = (word: string): string | undefined =>
+  OF_THE_CONSOLE.includes(word) ? `the console has it: zooscope sh <connect> ${word}` : undefined;
+
 /** With `--` before a command that is given as arguments, whose flags are its own: `sh HOSTS create -c /a`. */
 export function shArguments(argv: readonly string[]): string[] {
   const valued = new Set(options().flatMap(({ required, short, long }) => (required ? [short, long] : [])));
@@ -75,9 +96,9 @@ export function shArguments(argv: readonly string[]): string[] {
 /** Adds it to a program. @param argv a saved connection in it stands for the connect string */
 export function addShCommand(
   program: Command,
+  choose: (command: ShCommand) => void,
   argv: readonly string[],
   env: Environment,
-  choose: (command: ShCommand) => void,
 ): void {
   const sh = program
     .command('sh [connect] [command...]')

@@ -8,11 +8,12 @@ import { areServersOf, ownSource } from '../service/own-source.ts';
 import type { ConsoleHost } from '../service/ports.ts';
 import { createCancel } from '../../../core/tasks/cancel.ts';
 import { checkProduction } from '../../../app/cli/access/production-warning.ts';
-import type { LookText } from '../../sessions/cli/command.ts';
 import { endpointOf } from '../../../app/cli/endpoint-of.ts';
-import { connectEnsemble, type OneEnsemble, type OpenParts } from '../../../app/cli/one-ensemble.ts';
-import { SAVED } from '../../transfer/cli/typed-command.ts';
+import type { OneEnsemble, OpenParts } from '../../../app/cli/one-ensemble.ts';
 import { identitiesOf } from '../../../app/cli/ensemble.ts';
+import { SAVED } from '../../../app/cli/arguments.ts';
+import type { LookText } from '../../../app/cli/one-ensemble-options.ts';
+import { connectEnsembleOrFiles, type EnsembleOrFiles } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { ShCommand } from './command.ts';
 
 /** The same for the same servers in any order. */
@@ -33,9 +34,9 @@ export function sessionOpener(command: ShCommand, parts: Omit<OpenParts, 'signal
   let first: OneEnsemble | undefined;
 
   /** Ctrl+C ends the opening; once the session stands, it ends only a command. */
-  async function open(text: LookText, signal: CancelSignal): Promise<OneEnsemble> {
+  async function open(text: LookText, signal: CancelSignal): Promise<EnsembleOrFiles> {
     const opening = createCancel(signal);
-    return connectEnsemble(text, { ...parts, signal: opening.signal }).finally(opening.release);
+    return connectEnsembleOrFiles(text, { ...parts, signal: opening.signal }).finally(opening.release);
   }
 
   return async (hosts, signal) => {

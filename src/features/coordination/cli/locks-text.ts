@@ -6,8 +6,9 @@ import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { visible } from '../../../core/model/visible-text.ts';
 import { nodeName } from '../../../core/model/zpath.ts';
 import { formatId } from '../../../core/model/zxid.ts';
-import { countText } from '../../../app/cli/text-format.ts';
-import { ageText, describeGap, table } from '../../sessions/cli/text.ts';
+import { countText, ageText } from '../../../app/cli/text-format.ts';
+import { describeGap } from '../../sessions/cli/text.ts';
+import { table } from '../../../app/cli/table.ts';
 
 const KINDS: Readonly<Record<Coordination['kind'], string>> = {
   lock: 'lock',

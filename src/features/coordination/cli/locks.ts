@@ -16,14 +16,17 @@ import { countText } from '../../../app/cli/text-format.ts';
 import { endpointOf } from '../../../app/cli/endpoint-of.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
 import { lockFields, locksNotes, locksTable, queueTable } from './locks-text.ts';
-import type { OneEnsemble } from '../../../app/cli/one-ensemble.ts';
+import { noSessionText } from '../../../app/cli/one-ensemble.ts';
+import { EXIT_NOT_KNOWN, runQuery, type QueryDeps } from '../../../app/cli/run-query.ts';
+import { openEnsembleOrFiles, type EnsembleOrFiles } from '../../data-dir/cli/ensemble-or-files.ts';
+import type { LocksCommand } from './command.ts';
 
 /** There is more than was looked at, or something may not be read. */
 const EXIT_NOT_ALL = 1;
 /** Between two words on how far it is. */
 const PROGRESS_EVERY_MS = 5_000;
 
-export interface LocksOptions {
+interface LocksOptions {
   /** Null: the well-known paths, and as much of the tree as fits into the request budget. */
   readonly path: string | null;
   /** Nodes a second at most. */
@@ -36,8 +39,25 @@ export interface LocksOptions {
   readonly signal: AbortSignal;
 }
 
+/** @returns the exit code */
+export function runLocks(options: QueryDeps & { readonly command: LocksCommand }): Promise<number> {
+  const { command, dataDirectory, stdout, stderr, signal } = options;
+  const { task, at } = command;
+  return runQuery(options, {
+    path: task.path,
+    readsNodes: true,
+    open: () => openEnsembleOrFiles(at, options),
+    async answer(ensemble, say) {
+      if (ensemble.stands)
+        return listLocks(ensemble, { ...task, json: at.json, dataDirectory, stdout, stderr, signal });
+      say(noSessionText(ensemble));
+      return EXIT_NOT_KNOWN;
+    },
+  });
+}
+
 /** @returns the exit code @throws what an export throws */
-export async function listLocks(ensemble: OneEnsemble, options: LocksOptions): Promise<number> {
+async function listLocks(ensemble: EnsembleOrFiles, options: LocksOptions): Promise<number> {
   const { path, json, stdout, stderr, signal } = options;
   const endpoint = endpointOf(ensemble, signal);
   const { lenses } = await loadLenses(lensFolder(options.dataDirectory));

@@ -6,8 +6,8 @@ import { FILE_PROBLEMS, REMEDIES, SKIP_REASONS, VERDICT_ASSUMPTION } from '../co
 import { SUSPECT_LOG_TEXTS, type SuspectLog } from '../core/suspect-logs.ts';
 import { visible } from '../../../core/model/visible-text.ts';
 import { formatId } from '../../../core/model/zxid.ts';
-import { table } from '../../sessions/cli/text.ts';
 import { bytesText, countText, nodesText } from '../../../app/cli/text-format.ts';
+import { table } from '../../../app/cli/table.ts';
 import { momentText, spansText } from './report-text.ts';
 
 const SKIPPED_SHOWN_MAX = 20;

@@ -4,9 +4,9 @@ import type { DeletionRun, LogSpan, PastSession, SessionTally } from '../contrac
 import { visible } from '../../../core/model/visible-text.ts';
 import { formatId } from '../../../core/model/zxid.ts';
 import { localTime } from '../../../platform/runtime/local-time.ts';
-import { table } from '../../sessions/cli/text.ts';
 import { quoteFileArgument, quoteZnodePath } from '../../../app/cli/shell-quoting.ts';
 import { countText, timeText } from '../../../app/cli/text-format.ts';
+import { table } from '../../../app/cli/table.ts';
 
 /** A zxid, with its time where one is known. */
 export const momentText = ({ zxid, atMs }: { readonly zxid: bigint; readonly atMs: number }): string =>

@@ -5,11 +5,10 @@ import { splitAddress, type HostPort } from '../../../core/model/server-names.ts
 import { POINT_NAMES } from '../core/messages/points.ts';
 import { namesConnection } from '../../../app/cli/access/access-options.ts';
 import { namesFiles } from '../../../app/cli/server-files/words.ts';
-import { lookTextOf, sharedOptions, type LookText } from '../../sessions/cli/command.ts';
-import { readBytes, readPath } from '../../../app/cli/arguments.ts';
-import type { Environment } from '../../transfer/cli/commands.ts';
-import { SAVED } from '../../transfer/cli/typed-command.ts';
+import { readBytes, readPath, SAVED } from '../../../app/cli/arguments.ts';
 import { WEBHOOK_FORMATS, type WebhookFormat } from '../core/webhooks/webhook.ts';
+import type { Environment } from '../../../app/cli/access/passwords.ts';
+import { lookTextOf, sharedOptions, type LookText } from '../../../app/cli/one-ensemble-options.ts';
 
 export const MONITORING_VERBS = ['check', 'watch', 'rules'] as const;
 
@@ -110,9 +109,9 @@ const exportOptions = (): Option[] => [
 /** Adds them to a program. @param argv a saved connection in it stands for the connect string */
 export function addMonitoringCommands(
   program: Command,
+  choose: (command: MonitoringCommand) => void,
   argv: readonly string[],
   env: Environment,
-  choose: (command: MonitoringCommand) => void,
 ): void {
   const add = (verb: MonitoringCommand['verb'], what: string, own: readonly Option[], more: string): void => {
     const command = program.command(verb === 'rules' || namesConnection(argv) ? verb : `${verb} <connect>`);

@@ -2,10 +2,9 @@
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { namesConnection } from '../../../app/cli/access/access-options.ts';
-import { lookTextOf, sharedOptions, type LookText } from '../../sessions/cli/command.ts';
-import { readPath } from '../../../app/cli/arguments.ts';
-import type { Environment } from '../../transfer/cli/commands.ts';
-import { SAVED } from '../../transfer/cli/typed-command.ts';
+import { readPath, SAVED } from '../../../app/cli/arguments.ts';
+import type { Environment } from '../../../app/cli/access/passwords.ts';
+import { lookTextOf, sharedOptions, type LookText } from '../../../app/cli/one-ensemble-options.ts';
 
 interface LensOptions {
   /** An export, in place of an ensemble. */
@@ -39,9 +38,9 @@ Nothing is changed. Exit codes: 0 told, 1 not reached, not recognised or not all
 /** Adds it to a program. @param argv a saved connection or a file in it stands for the connect string */
 export function addLensCommand(
   program: Command,
+  choose: (command: LensCommand) => void,
   argv: readonly string[],
   env: Environment,
-  choose: (command: LensCommand) => void,
 ): void {
   const named = namesConnection(argv) || argv.some((word) => /^--file(?:=|$)/.test(word));
   const command = program

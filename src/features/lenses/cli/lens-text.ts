@@ -14,8 +14,8 @@ import { inLanguage } from '../core/kit/phrases.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { oneLine, visible } from '../../../core/model/visible-text.ts';
 import { pathWithoutSecrets } from '../../../core/values/secrets.ts';
-import { ageText, table } from '../../sessions/cli/text.ts';
-import { bytesText, countText } from '../../../app/cli/text-format.ts';
+import { bytesText, countText, ageText } from '../../../app/cli/text-format.ts';
+import { table } from '../../../app/cli/table.ts';
 
 const ROWS_SHOWN = 12;
 const CELL_WIDTH_MAX = 70;

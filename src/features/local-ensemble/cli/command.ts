@@ -2,6 +2,7 @@
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { LAB_ENGINES, type EngineName } from '../contract.ts';
+import { readPort } from '../../../app/cli/arguments.ts';
 
 export interface EnsembleCommand {
   readonly kind: 'ensemble';
@@ -53,12 +54,8 @@ With --exec "npm test" it lives as long as that command, which finds the connect
 Started again on the same directory it goes on with what is there. docs/ensemble.md has the rest.
 `;
 
-/** Adds the command to a program. @param readPort reads a port, 0 included */
-export function addEnsembleCommand(
-  program: Command,
-  readPort: (text: string) => number,
-  choose: (command: EnsembleCommand) => void,
-): void {
+/** Adds the command to a program. */
+export function addEnsembleCommand(program: Command, choose: (command: EnsembleCommand) => void): void {
   const command = program
     .command('ensemble')
     .description('run an ensemble of servers on this machine, each a process of its own')

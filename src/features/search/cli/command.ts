@@ -4,10 +4,9 @@ import { InvalidArgumentError, type Command } from 'commander';
 import { WORDS } from '../../../core/filter/filter.ts';
 import { FIND_OPTIONS, joinFilter } from '../../../core/filter/find-options.ts';
 import { namesConnection } from '../../../app/cli/access/access-options.ts';
-import { lookTextOf, sharedOptions, type LookText } from '../../sessions/cli/command.ts';
-import { readPath, readRate } from '../../../app/cli/arguments.ts';
-import type { Environment } from '../../transfer/cli/commands.ts';
-import { SAVED } from '../../transfer/cli/typed-command.ts';
+import { readPath, readRate, SAVED } from '../../../app/cli/arguments.ts';
+import type { Environment } from '../../../app/cli/access/passwords.ts';
+import { lookTextOf, sharedOptions, type LookText } from '../../../app/cli/one-ensemble-options.ts';
 
 export const SEARCH_VERBS = ['find', 'du'] as const;
 
@@ -53,9 +52,9 @@ const wholeNumber =
 /** Adds them to a program. @param argv a saved connection or a file in it stands for the connect string */
 export function addSearchCommands(
   program: Command,
+  choose: (command: SearchCommand) => void,
   argv: readonly string[],
   env: Environment,
-  choose: (command: SearchCommand) => void,
 ): void {
   const named = namesConnection(argv) || argv.some((word) => /^--file(?:=|$)/.test(word));
   const finish: FinishCommand = (command, taskOf) => {

@@ -25,8 +25,9 @@ import { Control } from '../../../core/transfer/control.ts';
 import { JUTE_MAX_BUFFER_DEFAULT } from '../../../core/wire/framing.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
 import { endpointOf } from '../../../app/cli/endpoint-of.ts';
-import { noSessionText, openEnsemble, type OpenParts } from '../../../app/cli/one-ensemble.ts';
+import { noSessionText, type OpenParts } from '../../../app/cli/one-ensemble.ts';
 import { countText, nodesText } from '../../../app/cli/text-format.ts';
+import { openEnsembleOrFiles } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { SearchCommand } from './command.ts';
 import { filterOf, hitLine, spaceLines, spaceNotes, unreadableNote } from './search-text.ts';
 
@@ -65,7 +66,7 @@ export async function runSearch(options: SearchOptions): Promise<number> {
         control,
         options,
       );
-    const ensemble = await openEnsemble(at, options);
+    const ensemble = await openEnsembleOrFiles(at, options);
     try {
       if (ensemble.past !== undefined)
         return await goThrough(treeGround(ensemble.past, nodeTransferTools), null, filter, control, options);

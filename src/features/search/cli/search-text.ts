@@ -6,8 +6,8 @@ import type { Filter } from '../../../core/filter/filter.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
 import { visible } from '../../../core/model/visible-text.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
-import { table } from '../../sessions/cli/text.ts';
 import { bytesText, countText, nodesText } from '../../../app/cli/text-format.ts';
+import { table } from '../../../app/cli/table.ts';
 import type { DuTask } from './command.ts';
 
 /** All of several filters, below a path. @returns the message, which points at the place, where one cannot be read */

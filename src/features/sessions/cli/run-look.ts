@@ -1,86 +1,40 @@
 /** One command that looks at an ensemble, to its end. */
 
-import { setMaxListeners } from 'node:events';
 import { join } from 'node:path';
-import { isThere } from '../../../core/client/presence.ts';
-import { CancelledError, KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
-import { oneLine, visible } from '../../../core/model/visible-text.ts';
 import { formatId } from '../../../core/model/zxid.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { installNodeText } from '../../../platform/runtime/node-text.ts';
 import { nodeLogFolder } from '../../../platform/transfer/log-folder.ts';
 import { ClientBook } from '../service/client-book.ts';
 import { RememberedSessions } from '../service/remembered.ts';
-import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
 import type { LookCommand, LookTask } from './command.ts';
-import { listLocks } from '../../coordination/cli/locks.ts';
-import { noSessionText, openEnsemble, type OneEnsemble, type OpenParts } from '../../../app/cli/one-ensemble.ts';
+import { noSessionText, openEnsemble, type OneEnsemble } from '../../../app/cli/one-ensemble.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
+import { EXIT_NOT_KNOWN, runQuery, type QueryDeps, type Say } from '../../../app/cli/run-query.ts';
 import { lastText, peopleText, sessionsNotes, sessionsTable, sessionText } from './text.ts';
 
 const EXIT_TOLD = 0;
-const EXIT_NOT_KNOWN = 1;
-/** Each request that is under way listens to the signal; Node suspects a leak above 10. */
-const SIGNAL_LISTENERS_MAX = 1_000;
 
-export interface LookOptions extends OpenParts {
+export interface LookOptions extends QueryDeps {
   readonly command: LookCommand;
-  readonly stdout: (text: string) => void;
-  readonly stderr: (text: string) => void;
-  readonly signal: AbortSignal;
 }
 
 /** @returns the exit code */
-export async function runLook(options: LookOptions): Promise<number> {
-  const {
-    command: { task, at },
-    stderr,
-    signal,
-  } = options;
-  installNodeText();
-  setMaxListeners(SIGNAL_LISTENERS_MAX, signal);
-  const say = (message: string): void => stderr(`zooscope: ${oneLine(message)}\n`);
-  try {
-    const ensemble = await openEnsemble(at, options);
-    try {
-      if (await lacksChroot(task, ensemble, signal)) {
-        say(`the chroot ${visible(ensemble.client.chroot)} does not exist`);
-        return EXIT_NOT_KNOWN;
-      }
-      const exitCode = await look(task, ensemble, options, say);
-      return signal.aborted ? signalExitCode('SIGINT') : exitCode;
-    } finally {
-      await ensemble.close();
-    }
-  } catch (error) {
-    if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError))
-      return signalExitCode('SIGINT');
-    if (!(error instanceof ZooError)) throw error;
-    const path = pathOf(task);
-    say(
-      error instanceof KeeperError && error.code === 'NoNode' && path !== null
-        ? `${visible(path)} does not exist`
-        : error.message,
-    );
-    return error instanceof UsageError ? EXIT_USAGE : EXIT_NOT_KNOWN;
-  }
+export function runLook(options: LookOptions): Promise<number> {
+  const { task, at } = options.command;
+  const path = pathOf(task);
+  return runQuery(options, {
+    path,
+    readsNodes: path !== null,
+    open: () => openEnsemble(at, options),
+    answer: (ensemble, say) => look(task, ensemble, options, say),
+  });
 }
 
 type Report = Awaited<ReturnType<ClientBook['list']>>;
-const pathOf = (task: LookTask): string | null =>
-  task.verb === 'locks' ? task.path : task.verb === 'who' && 'path' in task.of ? task.of.path : null;
-
-/** Below a chroot that does not exist nothing is found, which would look like an answer. Sessions are told without nodes. */
-async function lacksChroot(task: LookTask, { client, stands }: OneEnsemble, signal: AbortSignal): Promise<boolean> {
-  const readsNodes = task.verb === 'locks' || pathOf(task) !== null;
-  return readsNodes && stands && client.chroot !== '' && !(await isThere(client, '/', { signal }));
-}
-
-type Say = (message: string) => void;
+const pathOf = (task: LookTask): string | null => (task.verb === 'who' && 'path' in task.of ? task.of.path : null);
 
 function look(task: LookTask, ensemble: OneEnsemble, options: LookOptions, say: Say): Promise<number> {
-  if (task.verb === 'locks') return tellLocks(task, ensemble, options, say);
   const memory = new RememberedSessions({
     folder: nodeLogFolder(join(options.dataDirectory, 'sessions')),
     clock: nodeClock,
@@ -102,19 +56,6 @@ function look(task: LookTask, ensemble: OneEnsemble, options: LookOptions, say: 
 /** Servers may tell something although no session stands. */
 const isUnreached = ({ stands }: OneEnsemble, { servers }: Report): boolean =>
   !stands && servers.every(({ connections }) => connections === null);
-
-async function tellLocks(
-  { path, rate }: LookTask & { verb: 'locks' },
-  ensemble: OneEnsemble,
-  { command, dataDirectory, stdout, stderr, signal }: LookOptions,
-  say: Say,
-): Promise<number> {
-  if (!ensemble.stands) {
-    say(noSessionText(ensemble));
-    return EXIT_NOT_KNOWN;
-  }
-  return listLocks(ensemble, { path, rate, json: command.at.json, dataDirectory, stdout, stderr, signal });
-}
 
 async function listSessions(
   { watches, everything, further }: LookTask & { verb: 'sessions' },

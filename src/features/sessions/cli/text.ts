@@ -1,55 +1,11 @@
 /** What commands that look print for people: a table of clients, and all about one of them. Pure. */
 
-import type {
-  ClientSession,
-  ConnectionListGap,
-  LastSeen,
-  NodePeople,
-  SessionsReport,
-} from '../contract.ts';
+import type { ClientSession, ConnectionListGap, LastSeen, NodePeople, SessionsReport } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { visible } from '../../../core/model/visible-text.ts';
 import { formatId } from '../../../core/model/zxid.ts';
-import { countText } from '../../../app/cli/text-format.ts';
-
-const SECOND = 1_000;
-const UNITS = [
-  [86_400 * SECOND, 'd'],
-  [3_600 * SECOND, 'h'],
-  [60 * SECOND, 'min'],
-  [SECOND, 's'],
-] as const;
-
-/** `3 d`, `12 min`, `0 s`. */
-export function ageText(ms: number): string {
-  const [size, unit] = UNITS.find(([each]) => ms >= each) ?? [SECOND, 's'];
-  return `${Math.max(0, Math.floor(ms / size))} ${unit}`;
-}
-
-/** Columns as wide as their longest cell; one that says nothing in any row is left out. */
-export function table(heads: readonly string[], rows: readonly (readonly string[])[]): string {
-  const used = heads.map((_head, column) => column).filter((column) => rows.some((row) => row[column] !== ''));
-  const widths = new Map(
-    used.map((column) => [
-      column,
-      rows.reduce((most, row) => Math.max(most, columnsOf(row[column] ?? '')), heads[column]?.length ?? 0),
-    ]),
-  );
-  return [heads, ...rows]
-    .map(
-      (row) =>
-        `${used
-          .map((column) => padded(row[column] ?? '', widths.get(column) ?? 0))
-          .join('  ')
-          .trimEnd()}\n`,
-    )
-    .join('');
-}
-
-/** Letters of Chinese, Japanese and Korean take two columns of a terminal. */
-const WIDE = /[\u2e80-\ua4cf\uac00-\ud7a3\uff01-\uff60]/g;
-const columnsOf = (text: string): number => text.length + (text.match(WIDE)?.length ?? 0);
-const padded = (text: string, columns: number): string => text + ' '.repeat(Math.max(0, columns - columnsOf(text)));
+import { countText, ageText } from '../../../app/cli/text-format.ts';
+import { table } from '../../../app/cli/table.ts';
 
 const HEADS = [
   'SESSION',

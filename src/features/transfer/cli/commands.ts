@@ -6,16 +6,12 @@ import type { ExportFormat, Policy } from '../../../core/transfer/api.ts';
 import type { ExportCompression } from '../../../core/transfer/ports.ts';
 import { atOption, readMoment, readSessionId } from '../../../app/cli/server-files/words.ts';
 import {
-  fileText,
   readAuths,
   readAuthVariable,
   readBytes,
-  readLive,
-  readPart,
-  readPolicy,
   readRate,
   readSeconds,
-  readSides,
+  type AuthText,
 } from '../../../app/cli/arguments.ts';
 import {
   accessOptions,
@@ -24,11 +20,12 @@ import {
   type AccessOptions,
   type Suffix,
 } from '../../../app/cli/access/access-options.ts';
+import type { Environment } from '../../../app/cli/access/passwords.ts';
 import { withPastSides, type PastOptions } from './past-sides.ts';
-import type { AuthText, TransferCommand, TransferSettings, TransferTask } from './typed-command.ts';
+import type { TransferCommand, TransferSettings, TransferTask } from './typed-command.ts';
 import { missingWords } from './saved-sides.ts';
+import { fileText, readLive, readPart, readPolicy, readSides } from './arguments.ts';
 
-export type Environment = Readonly<Record<string, string | undefined>>;
 type Choose = (command: TransferCommand) => void;
 
 export const TRANSFER_VERBS = ['export', 'import', 'copy', 'move', 'delete', 'diff'] as const;
@@ -76,7 +73,7 @@ interface Options extends AccessOptions, PastOptions {
  * @param argv a saved connection in it may stand for connect strings
  * @param env where credentials may stand, so that they need not be in the list of processes
  */
-export function addTransferCommands(program: Command, argv: readonly string[], env: Environment, choose: Choose): void {
+export function addTransferCommands(program: Command, choose: Choose, argv: readonly string[], env: Environment): void {
   const named = namesConnection(argv);
   const add = (spec: Spec, task: (words: readonly string[], options: Options) => TransferTask): void => {
     const [verb = ''] = spec.usage.split(' ', 1);

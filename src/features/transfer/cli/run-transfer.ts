@@ -4,14 +4,13 @@
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
-import { cautionWords } from '../../../core/model/caution-words.ts';
+import { cautionWords, CAUTION_ENGLISH } from '../../../core/model/caution-words.ts';
 import { oneLine } from '../../../core/model/visible-text.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { fileFailure } from '../../../platform/files/file-failure.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { STANDARD_STREAM } from '../../../platform/transfer/standard-streams.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
-import { textIn } from '../../console/service/texts/texts.ts';
 import type { CreateJob, Job, JobEnd, JobItem } from '../../../core/transfer/api.ts';
 import { EDITED_REASON } from '../../../core/transfer/format/layout.ts';
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
@@ -199,7 +198,7 @@ function sayEnd(end: JobEnd, { command: { settings }, stderr }: RunTransferOptio
   }
   if (!settings.quiet)
     for (const { key, paths } of cautions.map(cautionWords))
-      stderr(`zooscope: ${textIn('en', `caution.${key}`, { paths })}\n`);
+      stderr(`zooscope: ${CAUTION_ENGLISH[`caution.${key}`].replace('{paths}', () => paths)}\n`);
   if (failure !== null && state === 'stopped') stderr(`zooscope: ${oneLine(failure.message)}\n`);
 }
 

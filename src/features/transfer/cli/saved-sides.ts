@@ -2,7 +2,8 @@
 
 import { statSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
-import { SAVED, type TransferSettings } from './typed-command.ts';
+import { SAVED } from '../../../app/cli/arguments.ts';
+import type { TransferSettings } from './typed-command.ts';
 
 type Sides = Pick<TransferSettings, 'accessFrom' | 'accessTo'>;
 

@@ -25,15 +25,9 @@ import type { AccessText } from '../../../app/cli/access/access-options.ts';
 import { isFiles } from '../../../app/cli/server-files/words.ts';
 import type { Terminal } from '../../../app/cli/terminal.ts';
 import { terminalAsker } from '../../../app/cli/way-questions.ts';
-import {
-  SAVED,
-  type LiveText,
-  type SideText,
-  type TransferCommand,
-  type TransferSettings,
-  type TransferTask,
-} from './typed-command.ts';
+import type { LiveText, SideText, TransferCommand, TransferSettings, TransferTask } from './typed-command.ts';
 import { ensembleSource, type EnsembleSource } from '../../../app/cli/ensemble.ts';
+import { SAVED } from '../../../app/cli/arguments.ts';
 
 export interface Sides {
   readonly command: TransferCommand;

@@ -4,9 +4,7 @@ import type { ExportFormat, Policy } from '../../../core/transfer/api.ts';
 import type { ExportCompression } from '../../../core/transfer/ports.ts';
 import type { AccessText } from '../../../app/cli/access/access-options.ts';
 import type { TypedMoment } from '../../../app/cli/server-files/words.ts';
-
-/** Stands where the connect string of a saved connection comes. */
-export const SAVED = '(saved)';
+import type { AuthText } from '../../../app/cli/arguments.ts';
 
 /** Where a server's files stand for the connect string: which tree of them. */
 export interface PastText {
@@ -22,12 +20,6 @@ export type SideText =
 
 export type LiveText = Extract<SideText, { kind: 'live' }>;
 export type FileText = Extract<SideText, { kind: 'file' }>;
-
-/** Credentials as an auth packet carries them. */
-export interface AuthText {
-  readonly scheme: string;
-  readonly credentials: string;
-}
 
 /** What is done with what. The first side is read, the second is written. */
 export type TransferTask =

@@ -87,9 +87,6 @@ describe('commands that look', () => {
       ['who', 'zk1', '0x1000a1f3c5e0003', '--watches'],
       { verb: 'who', of: { session: 0x1000a1f3c5e0003n }, watches: true },
     ],
-    [['locks', 'zk1'], { verb: 'locks', path: null, rate: null }],
-    [['locks', 'zk1/app', '/jobs', '--rate', '500'], { verb: 'locks', path: '/jobs', rate: 500 }],
-    [['locks', '--connection', 'orders'], { verb: 'locks', path: null, rate: null }],
     [['who', '--connection', 'orders', '/app'], { verb: 'who', of: { path: '/app' }, watches: false }],
     [['sessions', 'zk1'], { verb: 'sessions', watches: false, everything: false, further: false }],
     [
@@ -97,6 +94,12 @@ describe('commands that look', () => {
       { verb: 'sessions', watches: false, everything: false, further: true },
     ],
   ])('%j', (argv, task) => expect(readCommandLine(argv, '1')).toMatchObject({ kind: 'look', task }));
+
+  test.each([
+    [['locks', 'zk1'], { path: null, rate: null }],
+    [['locks', 'zk1/app', '/jobs', '--rate', '500'], { path: '/jobs', rate: 500 }],
+    [['locks', '--connection', 'orders'], { path: null, rate: null }],
+  ])('%j', (argv, task) => expect(readCommandLine(argv, '1')).toMatchObject({ kind: 'locks', task }));
 
   test.each([
     [['who', 'zk1', 'worker'], /neither a path .* nor a session/],

@@ -9,17 +9,18 @@ import { formatId } from '../../../../src/core/model/zxid.ts';
 import { startKeeper } from '../../../support/keeper.ts';
 import { DEFAULT_COMMANDS } from '../../../support/keeper/four-letter.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
+import { runLocks } from '../../../../src/features/coordination/cli/locks.ts';
+import type { QueryDeps } from '../../../../src/app/cli/run-query.ts';
 
 const dataDirectory = temporaryDirectory();
 afterAll(() => removeTemporaryDirectory(dataDirectory));
 
 async function runJson(...argv: string[]): Promise<unknown[]> {
   const command = readCommandLine([...argv, '--json'], '0');
-  if (command.kind !== 'look') throw new TypeError(JSON.stringify(command));
+  if (command.kind !== 'look' && command.kind !== 'locks') throw new TypeError(JSON.stringify(command));
   const lines: unknown[] = [];
   const decline = () => Promise.resolve(null);
-  const exitCode = await runLook({
-    command,
+  const deps: QueryDeps = {
     dataDirectory,
     env: {},
     terminal: { isTty: false, ask: decline, askHidden: decline, say: () => undefined },
@@ -27,7 +28,8 @@ async function runJson(...argv: string[]): Promise<unknown[]> {
     signal: new AbortController().signal,
     stdout: (line) => void lines.push(JSON.parse(line)),
     stderr: () => undefined,
-  });
+  };
+  const exitCode = await (command.kind === 'look' ? runLook({ ...deps, command }) : runLocks({ ...deps, command }));
   expect(exitCode).toBe(0);
   return lines;
 }

@@ -1,5 +1,6 @@
 /** The console's messages and help. */
 
+import { CAUTION_ENGLISH } from '../../../../core/model/caution-words.ts';
 import { ENGLISH_SAFETY } from './en-safety.ts';
 import { UNDO_ENGLISH } from './undo-en.ts';
 
@@ -103,11 +104,7 @@ export const ENGLISH = {
   deletedMany: 'Deleted {nodes:node}.',
   changedMany: 'Created {create}, changed {change}, deleted {remove}.',
   leftNode: 'Left as it is: {path} ({reason})',
-  'caution.secrets': 'The file holds what looks like secrets, in {paths}. It is not encrypted: mind who gets it.',
-  'caution.moreSecrets':
-    'The file holds what looks like secrets, in {paths} and in more nodes. It is not encrypted: mind who gets it.',
-  'caution.sequence':
-    'Sequence counters cannot be copied: new sequential nodes below {paths}, and parents like it, will sort before the copied ones or clash with them.',
+  ...CAUTION_ENGLISH,
   aclNotCopied:
     'Nothing was written: the ACL of {path} cannot be read whole, so its copy would shut its owners out. Use "addauth" first, or "zooscope copy --inherit-acl".',
   notAll: 'It cannot be done for {nodes:node}.',

@@ -2,7 +2,8 @@
 
 import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
-import { isExecutable, onPath, variable, type Found, type Surroundings } from './search.ts';
+import { isExecutable } from '../../../../platform/files/executable.ts';
+import { onPath, variable, type Found, type Surroundings } from './search.ts';
 
 const RUNS_WITHIN_MS = 20_000;
 

@@ -1,6 +1,6 @@
 /** A search that can say where it looked. */
 
-import { accessSync, constants, existsSync, realpathSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 
 export interface Surroundings {
@@ -28,14 +28,4 @@ export function onPath({ env }: Surroundings, name: string): string[] {
     .filter(isAbsolute)
     .map((folder) => join(folder, name));
   return [...new Set(files.filter((file) => existsSync(file)).map((file) => realpathSync(file)))];
-}
-
-/** Whether this user may run it. */
-export function isExecutable(file: string): boolean {
-  try {
-    accessSync(file, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -13,6 +13,8 @@ import { runLook } from '../../../../../src/features/sessions/cli/run-look.ts';
 import { ErrorCode } from '../../../../../src/core/model/error-code.ts';
 import { temporaryDirectory } from '../../../../support/process-guard.ts';
 import { fakeClock } from '../../../services/fake-clock.ts';
+import { runLocks } from '../../../../../src/features/coordination/cli/locks.ts';
+import type { QueryDeps } from '../../../../../src/app/cli/run-query.ts';
 
 const CLOSE_SESSION = -11;
 const terminal = {
@@ -57,11 +59,10 @@ async function look(
   signal = new AbortController().signal,
 ): Promise<{ exitCode: number; said: string }> {
   const command = readCommandLine(argv, '0');
-  if (command.kind !== 'look') throw new TypeError(JSON.stringify(command));
+  if (command.kind !== 'look' && command.kind !== 'locks') throw new TypeError(JSON.stringify(command));
   let said = '';
   const print = (text: string): void => void (said += text);
-  const exitCode = await runLook({
-    command,
+  const deps: QueryDeps = {
     dataDirectory: temporaryDirectory(),
     env: {},
     terminal,
@@ -69,7 +70,8 @@ async function look(
     signal,
     stdout: print,
     stderr: print,
-  });
+  };
+  const exitCode = await (command.kind === 'look' ? runLook({ ...deps, command }) : runLocks({ ...deps, command }));
   return { exitCode, said };
 }
 

@@ -1,0 +1,41 @@
+/** The arguments and options of `zooscope locks`. */
+
+import { Option, type Command } from 'commander';
+import type { Environment } from '../../../app/cli/access/passwords.ts';
+import { readPath, readRate } from '../../../app/cli/arguments.ts';
+import type { LookText, OneEnsembleOptions } from '../../../app/cli/one-ensemble-options.ts';
+import { addQueryCommand } from '../../../app/cli/query-command.ts';
+
+/** `path`: null for the well-known ones; `rate`: nodes a second at most. */
+interface LocksTask {
+  readonly path: string | null;
+  readonly rate: number | null;
+}
+
+export interface LocksCommand {
+  readonly kind: 'locks';
+  readonly task: LocksTask;
+  readonly at: LookText;
+}
+
+interface Options extends OneEnsembleOptions {
+  readonly rate?: number;
+}
+
+export function addLocksCommand(
+  program: Command,
+  choose: (command: LocksCommand) => void,
+  argv: readonly string[],
+  env: Environment,
+): void {
+  addQueryCommand<Options, LocksTask>(program, (task, at) => choose({ kind: 'locks', task, at }), argv, env, {
+    name: 'locks',
+    argument: '[path]',
+    description:
+      'tell who holds each lock, election, queue and service, and who waits; with a path, everything below it',
+    page: 'locks.md',
+    options: [new Option('--rate <nodes>', 'with a path: nodes a second at most').argParser(readRate)],
+    acceptsFiles: true,
+    readTask: (word, { rate }) => ({ path: word === '' ? null : readPath(word), rate: rate ?? null }),
+  });
+}

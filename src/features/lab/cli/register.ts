@@ -1,0 +1,17 @@
+/** Registers `zooscope lab`. */
+
+import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
+import { endSignal } from '../../../app/cli/run-context.ts';
+import { addLabCommand, type LabCommand } from './command.ts';
+
+export const labCli: CliRegistration<LabCommand> = {
+  kind: 'lab',
+  names: ['lab'],
+  group: HELP_GROUPS.localServers,
+  order: 620,
+  define: addLabCommand,
+  async run(command, { deps, files }) {
+    const { runLab } = await import('./run-lab.ts');
+    return runLab({ ...deps, command, files, signal: endSignal() });
+  },
+};

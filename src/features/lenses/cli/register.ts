@@ -1,0 +1,17 @@
+/** Registers `zooscope lens`. */
+
+import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
+import { createClientDeps, endSignal } from '../../../app/cli/run-context.ts';
+import { addLensCommand, type LensCommand } from './command.ts';
+
+export const lensesCli: CliRegistration<LensCommand> = {
+  kind: 'lens',
+  names: ['lens'],
+  group: HELP_GROUPS.contents,
+  order: 330,
+  define: addLensCommand,
+  async run(command, context) {
+    const { runLens } = await import('./run-lens.ts');
+    return runLens({ ...createClientDeps(context), command, signal: endSignal() });
+  },
+};

@@ -1,0 +1,30 @@
+/** Registers `zooscope ensemble` and `demo`. */
+
+import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
+import { endSignal } from '../../../app/cli/run-context.ts';
+import { addEnsembleCommand, type EnsembleCommand } from './command.ts';
+import { addDemoCommand, type DemoCommand } from './demo/command.ts';
+
+export const localEnsembleCli: CliRegistration<EnsembleCommand> = {
+  kind: 'ensemble',
+  names: ['ensemble'],
+  group: HELP_GROUPS.localServers,
+  order: 600,
+  define: addEnsembleCommand,
+  async run(command, { deps, files }) {
+    const { ensembleFromHere } = await import('./from-here.ts');
+    return ensembleFromHere({ ...deps, command, files, signal: endSignal() });
+  },
+};
+
+export const demoCli: CliRegistration<DemoCommand> = {
+  kind: 'demo',
+  names: ['demo'],
+  group: HELP_GROUPS.localServers,
+  order: 610,
+  define: addDemoCommand,
+  async run(command, { deps }) {
+    const { runDemo } = await import('./demo/run-demo.ts');
+    return runDemo({ command, stderr: deps.stderr, signal: endSignal() });
+  },
+};

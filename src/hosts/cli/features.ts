@@ -1,0 +1,29 @@
+/** The features of the command line. */
+
+import { connectionsCli } from '../../app/cli/connections/register.ts';
+import { consoleCli } from '../../features/console/cli/register.ts';
+import { coordinationCli } from '../../features/coordination/cli/register.ts';
+import { dataDirCli } from '../../features/data-dir/cli/register.ts';
+import { healthCli } from '../../features/health/cli/register.ts';
+import { labCli } from '../../features/lab/cli/register.ts';
+import { lensesCli } from '../../features/lenses/cli/register.ts';
+import { demoCli, localEnsembleCli } from '../../features/local-ensemble/cli/register.ts';
+import { searchCli } from '../../features/search/cli/register.ts';
+import { sessionsCli } from '../../features/sessions/cli/register.ts';
+import { transferCli } from '../../features/transfer/cli/register.ts';
+
+/** The message for an unknown command lists the commands in this order. The help sorts them by their `order`. */
+export const CLI_FEATURES = [
+  localEnsembleCli,
+  demoCli,
+  labCli,
+  consoleCli,
+  connectionsCli,
+  transferCli,
+  sessionsCli,
+  coordinationCli,
+  searchCli,
+  lensesCli,
+  healthCli,
+  dataDirCli,
+] as const;

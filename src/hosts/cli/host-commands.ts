@@ -1,0 +1,149 @@
+/** The commands that start a host instead of running a feature: `open`, `serve` and `server`. */
+
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { InvalidArgumentError, Option, type Command } from 'commander';
+import { UsageError } from '../../core/model/errors.ts';
+import { ENVIRONMENTS, type ProfileEnvironment } from '../../app/contract/connections.ts';
+import { accessOptions, readAccess, type AccessOptions, type AccessText } from '../../app/cli/access/access-options.ts';
+import { readConnect, readPort } from '../../app/cli/arguments.ts';
+import { thisMachine } from '../../app/cli/machine.ts';
+import { HELP_GROUPS, type CliRegistration, type CommandSyntax } from '../../app/cli/registration.ts';
+import { endSignal } from '../../app/cli/run-context.ts';
+
+/** `file`: an export to look into; as it was typed. */
+export interface OpenCommand {
+  readonly kind: 'open';
+  readonly file?: string;
+}
+
+export interface ServeCommand {
+  readonly kind: 'serve';
+  readonly host: string;
+  readonly port: number | null;
+  readonly connect: string | null;
+  readonly environment?: ProfileEnvironment;
+  readonly access?: AccessText;
+}
+
+/** Everything behind the word `server`, as it was given. */
+export interface ServerCommand {
+  readonly kind: 'server';
+  readonly argv: readonly string[];
+}
+
+interface ServeOptions extends AccessOptions {
+  readonly host: string;
+  readonly port?: number;
+  readonly connect?: string;
+  readonly environment?: ProfileEnvironment;
+}
+
+export const openCli: CliRegistration<OpenCommand> = {
+  kind: 'open',
+  names: ['open'],
+  group: HELP_GROUPS.app,
+  order: 100,
+  define: addOpenCommand,
+  async run({ file }, { deps, files }) {
+    const { runOpen } = await import('./open.ts');
+    return runOpen({ ...deps, files, signal: endSignal(), machine: thisMachine(), ...fileOf(file) });
+  },
+};
+
+export const serveCli: CliRegistration<ServeCommand> = {
+  kind: 'serve',
+  names: ['serve'],
+  group: HELP_GROUPS.app,
+  order: 110,
+  define: addServeCommand,
+  async run(command, { deps, files, env }) {
+    const { runServe } = await import('./serve.ts');
+    return runServe({ ...deps, ...command, files, env, signal: endSignal() });
+  },
+};
+
+/** This only lists `server` in the help, because the server parses its own arguments. */
+export const serverSyntax: CommandSyntax<ServerCommand> = {
+  names: ['server'],
+  group: HELP_GROUPS.localServers,
+  order: 690,
+  define(program) {
+    program
+      .command('server')
+      .description('run one embedded ZooKeeper server in the foreground')
+      .usage('[-D name=value]... <zoo.cfg>');
+  },
+};
+
+function addOpenCommand(program: Command, choose: (command: OpenCommand) => void): void {
+  program
+    .command('open', { isDefault: true })
+    .description('open the app: in its own window where that can be, else in the browser (the default)')
+    .argument('[file]', "an export or a server's data directory to look into")
+    .allowExcessArguments(false)
+    .action((file?: string) => choose({ kind: 'open', ...(file === undefined ? {} : { file }) }));
+}
+
+/** @throws UsageError FileFailed: what is not there is told where it was typed, before anything opens */
+function fileOf(typed: string | undefined): { readonly file?: string } {
+  if (typed === undefined) return {};
+  const file = resolve(typed);
+  if (!existsSync(file)) throw new UsageError('FileFailed', `${typed}: there is no such file`);
+  return { file };
+}
+
+function addServeCommand(program: Command, choose: (command: ServeCommand) => void): void {
+  const serve = program
+    .command('serve')
+    .description('serve the app to browsers, and print its address')
+    .option('--host <host>', 'name or address to listen on', readHost, '127.0.0.1')
+    .option('--port <port>', 'port to listen on; 0 for any free one', readPort)
+    .option('--connect <hosts>', 'open this ensemble at start: host:port,host:port/chroot', readConnect)
+    .addOption(
+      new Option(
+        '--environment <which>',
+        'what it is marked as when it is new (production, unless it is on this machine)',
+      ).choices(ENVIRONMENTS),
+    )
+    .allowExcessArguments(false)
+    .action(({ host, port, connect, environment, ...options }: ServeOptions) => {
+      const marked = environment === undefined ? {} : { environment };
+      choose({
+        kind: 'serve',
+        host,
+        port: port ?? null,
+        connect: connect ?? null,
+        ...marked,
+        ...accessOfServe(serve, connect, options),
+      });
+    });
+  for (const option of accessOptions(false)) serve.addOption(option);
+}
+
+function accessOfServe(
+  serve: Command,
+  connect: string | undefined,
+  options: AccessOptions,
+): { readonly access?: AccessText } {
+  try {
+    const access = readAccess(options, '');
+    if (access === null) return {};
+    if (access.connection === null && connect === undefined)
+      throw new InvalidArgumentError(
+        '--tls, --ca, --cert, --key, --sasl and --ssh go with --connect, as do the options for Kerberos and Kubernetes.',
+      );
+    if (access.connection !== null && connect !== undefined)
+      throw new InvalidArgumentError('--connection stands in place of --connect.');
+    return { access };
+  } catch (error) {
+    if (error instanceof InvalidArgumentError) serve.error(`error: ${error.message}`);
+    throw error;
+  }
+}
+
+function readHost(text: string): string {
+  const host = text.replace(/^\[(.*)\]$/, '$1');
+  if (!/^[A-Za-z0-9_.:%-]+$/.test(host)) throw new InvalidArgumentError('It must be a host name or an address.');
+  return host;
+}

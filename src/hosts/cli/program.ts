@@ -1,0 +1,61 @@
+/** Builds the commander program from a list of commands, and parses the arguments with it. */
+
+import { Command, CommanderError } from 'commander';
+import { EXIT_USAGE } from '../../app/node/exit-codes.ts';
+import type { Environment } from '../../app/cli/access/passwords.ts';
+import { groupCommands, mistakeText } from '../../app/cli/guidance.ts';
+import { maskUsageError } from '../../app/cli/mask-arguments.ts';
+import type { CommandSyntax, ParsedCommand } from '../../app/cli/registration.ts';
+
+/** Nothing to run: help, the version, or a mistake. */
+export interface EndCommand {
+  readonly kind: 'end';
+  readonly exitCode: number;
+  readonly out: string;
+  readonly err: string;
+}
+
+/** Prints nothing and never exits. @returns undefined if no action chose a command */
+export function parseArguments<Parsed extends ParsedCommand>(
+  syntaxes: readonly CommandSyntax<Parsed>[],
+  argv: readonly string[],
+  version: string,
+  env: Environment,
+): Parsed | EndCommand | undefined {
+  const printed = { out: '', err: '' };
+  let command: Parsed | undefined;
+  const choose = (chosen: Parsed): void => {
+    command = chosen;
+  };
+  const program = createProgram(version);
+  for (const syntax of syntaxes.toSorted((a, b) => a.order - b.order)) syntax.define(program, choose, argv, env);
+  groupCommands(program, syntaxes);
+  for (const each of [program, ...program.commands.flatMap((verb) => [verb, ...verb.commands])]) {
+    each.exitOverride().configureOutput({
+      writeOut: (text) => {
+        printed.out += text;
+      },
+      writeErr: (text) => {
+        printed.err += text;
+      },
+      outputError: (text, write) => write(mistakeText(each, maskUsageError(text, argv))),
+    });
+  }
+  const named = syntaxes.find(({ names }) => names.includes(argv[0] ?? ''));
+  try {
+    program.parse(named?.rewriteArguments?.(argv) ?? argv, { from: 'user' });
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+    return { kind: 'end', exitCode: error.exitCode === 0 ? 0 : EXIT_USAGE, ...printed };
+  }
+  return command;
+}
+
+function createProgram(version: string): Command {
+  return new Command('zooscope')
+    .description('An admin client for Apache ZooKeeper, with an embedded ZooKeeper server.')
+    .version(version, '-V, --version', 'print the version')
+    .helpOption('-h, --help', 'print this help')
+    .helpCommand(false)
+    .allowExcessArguments(false);
+}
