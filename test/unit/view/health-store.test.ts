@@ -13,6 +13,7 @@ import { provideBackend } from '../../../src/app/view/stores/backend.ts';
 import { useClusterStore } from '../../../src/app/view/stores/cluster.ts';
 import { useConnectionsStore } from '../../../src/app/view/stores/connections.ts';
 import { useHealthStore } from '../../../src/app/view/stores/status-store.ts';
+import { useMonitoringStore } from '../../../src/features/health/view/store.ts';
 import { useLocalEnsemblesStore } from '../../../src/features/local-ensemble/view/store.ts';
 import { fakeCluster } from '../../support/fake-screens.ts';
 import { fakeApi, settle, type FakeApi } from './fake-api.ts';
@@ -34,6 +35,7 @@ beforeEach(async () => {
   provideBackend(api);
   setActivePinia(createPinia());
   useClusterStore();
+  useMonitoringStore();
   await Promise.all([useConnectionsStore().start(), useLocalEnsemblesStore().start()]);
   useAppStore().link = api.linkState;
 });
