@@ -258,7 +258,7 @@ describe('events', () => {
       'lenses.progress',
       'playground.changed',
       'questions.changed',
-      'walk.progress',
+      'search.progress',
       'window.arrived',
       'window.chosen',
       'window.closing',

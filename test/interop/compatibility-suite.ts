@@ -184,11 +184,11 @@ function defineReadingTests(context: Context): void {
     ]);
     expect((await app.call('connections.ending', { connectionId })).ephemerals.first).toEqual([path]);
     const nodes = target.lacks.includes('getAllChildrenNumber') ? null : 4;
-    expect(await app.call('walk.cost', user.at('/find'))).toEqual({ nodes });
+    expect(await app.call('tree.countNodes', user.at('/find'))).toEqual({ nodes });
     const walk = { connectionId, walkId: 'walk', nodesPerSecondMax: null };
     await app.call('search.run', { ...walk, filter: 'value needle', zoneMinutes: 0 });
-    expect(app.told('walk.progress').flatMap(({ hits }) => hits.map((hit) => hit.path))).toEqual(['/find/a/b']);
-    expect((await app.call('space.measure', { ...walk, path: '/find', sample: false })).total.nodes).toBe(4);
+    expect(app.told('search.progress').flatMap(({ hits }) => hits.map((hit) => hit.path))).toEqual(['/find/a/b']);
+    expect((await app.call('search.measure', { ...walk, path: '/find', sample: false })).total.nodes).toBe(4);
     const { settings } = await app.call('configuration.read', { ...user.at('/'), nodesMax: 1_000 });
     expect(settings.filter((setting) => setting.path.startsWith(target.systemPath))).toEqual([]);
   });

@@ -149,7 +149,7 @@ first.acquire(); second.acquire()
 later(clients['a'].Lock('/jobs/stock/1', 'a').acquire); later(clients['b'].Lock('/jobs/orders/1', 'b').acquire)
 wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
 `);
-    expect((await app.call('walk.cost', { connectionId, path: '/jobs' })).nodes).toBe(9);
+    expect((await app.call('tree.countNodes', { connectionId, path: '/jobs' })).nodes).toBe(9);
     const { found, findings } = await app.call('coordination.search', {
       connectionId,
       path: '/jobs',

@@ -59,13 +59,13 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
     zoneMinutes: 0,
     nodesPerSecondMax,
   });
-  const eventsOf = (walkId: string) => app.told('walk.progress').filter((event) => event.walkId === walkId);
+  const eventsOf = (walkId: string) => app.told('search.progress').filter((event) => event.walkId === walkId);
   const search = async (filter: string) => ({
     ...(await app.call('search.run', asked(filter))),
     paths: eventsOf(filter).flatMap(({ hits }) => hits.map(({ path }) => path)),
   });
   const measure = (path: string, sample: boolean) =>
-    app.call('space.measure', { connectionId, walkId: 'space', nodesPerSecondMax: null, path, sample });
+    app.call('search.measure', { connectionId, walkId: 'space', nodesPerSecondMax: null, path, sample });
   async function cli(...argv: string[]): Promise<{ code: number | string; out: string; err: string }> {
     const run = zooscope(home, argv);
     return { code: await run.ended, out: run.out(), err: run.err() };
@@ -110,10 +110,10 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
     const walkId = 'below /big';
     const running = app.call('search.run', asked(walkId, 100));
     await until('a first hit', () => eventsOf(walkId).some(({ hits }) => hits.length > 0));
-    await app.call('walk.steer', { walkId, paused: true, nodesPerSecondMax: null });
+    await app.call('search.steer', { walkId, paused: true, nodesPerSecondMax: null });
     await delay(700);
     expect(eventsOf(walkId).at(-1)?.counts.nodes).toBeLessThan(1_000);
-    await app.call('walk.steer', { walkId, paused: false, nodesPerSecondMax: null });
+    await app.call('search.steer', { walkId, paused: false, nodesPerSecondMax: null });
     expect([(await running).found, eventsOf(walkId).flatMap(({ hits }) => hits).length]).toEqual([12_031, 10_000]);
   });
 

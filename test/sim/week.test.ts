@@ -41,7 +41,7 @@ async function look(window: AppWindow, connectionId: string, path: string): Prom
   expect((await window.call('search.run', { ...walk, filter: `below ${path} value two`, zoneMinutes: 0 })).found).toBe(
     1,
   );
-  await window.call('space.measure', { ...walk, path, sample: false });
+  await window.call('search.measure', { ...walk, path, sample: false });
   await window.call('sessions.list', { connectionId, anew: true });
   await window.call('coordination.find', { connectionId, path });
   await window.call('lenses.find', { connectionId, below: null });

@@ -144,6 +144,12 @@ const Shown = v.optional(v.object({ czxid: Id64, ctime: Id64 }));
 export const nodeCommands = {
   /** One getChildren2, or one exists when the node is wider than `wideAbove`. `watch` leaves a child watch with it. */
   'tree.children': command('read', v.object({ ...at, wideAbove: v.nullable(Count), watch: v.boolean() }), Children),
+  /** Nodes at and below a path, by one request; null where the source cannot count them. */
+  'tree.countNodes': command(
+    'read',
+    v.object({ connectionId: v.string(), path: ZPath }),
+    v.object({ nodes: v.nullable(Count) }),
+  ),
   /** Stats of the rows on screen, pipelined, in the order asked; cancellable. At most 500 at once. */
   'tree.stats': command(
     'read',

@@ -42,14 +42,8 @@ const Rate = v.nullable(v.pipe(v.number(), v.minValue(1)));
 const walk = { connectionId: v.string(), walkId: v.string(), nodesPerSecondMax: Rate };
 
 export const searchCommands = {
-  /** Nodes at and below a path, by one request; null where the source cannot count them. */
-  'walk.cost': command(
-    'read',
-    v.object({ connectionId: v.string(), path: ZPath }),
-    v.object({ nodes: v.nullable(Count) }),
-  ),
   /** Nothing happens to one that has ended. */
-  'walk.steer': command(
+  'search.steer': command(
     'read',
     v.object({ walkId: v.string(), paused: v.boolean(), nodesPerSecondMax: Rate }),
     v.null(),
@@ -57,12 +51,12 @@ export const searchCommands = {
   /** Hits come as events, all before the result. Cancellable. */
   'search.run': command('read', v.object({ ...walk, filter: v.string(), zoneMinutes: v.number() }), WalkCounts),
   /** `sample`: of an ensemble only some nodes are read; a file is always counted. Cancellable. */
-  'space.measure': command('read', v.object({ ...walk, path: ZPath, sample: v.boolean() }), SpaceReport),
+  'search.measure': command('read', v.object({ ...walk, path: ZPath, sample: v.boolean() }), SpaceReport),
 };
 
 export const searchEvents = {
   /** `hits`: those since the last event; `waiting`: for a connection. */
-  'walk.progress': v.object({ walkId: v.string(), counts: WalkCounts, hits: v.array(Hit), waiting: v.boolean() }),
+  'search.progress': v.object({ walkId: v.string(), counts: WalkCounts, hits: v.array(Hit), waiting: v.boolean() }),
 };
 
 declare module '../../app/contract/contract.ts' {

@@ -6,6 +6,7 @@ import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { Ports } from '../ports.ts';
 import { readBriefs } from '../nodes/brief.ts';
+import { countNodes } from './count-nodes.ts';
 import { liveSource } from './live-source.ts';
 import { OpenedFiles } from './opened-files.ts';
 import type { Source } from './source.ts';
@@ -54,6 +55,7 @@ export class Sources {
 type Names =
   | 'tree.children'
   | 'tree.stats'
+  | 'tree.countNodes'
   | 'node.briefs'
   | 'node.read'
   | 'node.stat'
@@ -68,6 +70,9 @@ export function sourceHandlers(sources: Sources, connections: ConnectionsService
     'tree.children': ({ connectionId, path, wideAbove, watch }, { signal }) =>
       sources.get(connectionId).children(path, { wideAbove, watch }, signal),
     'tree.stats': ({ connectionId, paths }, { signal }) => sources.get(connectionId).rows(paths, signal),
+    'tree.countNodes': async ({ connectionId, path }, { signal }) => ({
+      nodes: await countNodes(files, connections, connectionId, path, signal),
+    }),
     'node.briefs': ({ connectionId, paths }, { signal }) => readBriefs(sources.get(connectionId), paths, signal),
     'node.read': ({ connectionId, path, watch, newest }, { signal }) =>
       sources.get(connectionId).read(path, watch, signal, newest),

@@ -74,7 +74,7 @@ export const useCoordinationStore = defineStore('coordination', () => {
 
   /** Nodes that a search would go through; null where the server does not count them. @throws ApiError */
   const costOf = async (connectionId: string, path: string): Promise<number | null> =>
-    (await backend().call('walk.cost', { connectionId, path })).nodes;
+    (await backend().call('tree.countNodes', { connectionId, path })).nodes;
 
   const { search, stopSearch } = createSubtreeSearches(of, put, refresh);
 

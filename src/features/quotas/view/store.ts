@@ -39,7 +39,7 @@ export function useQuotas(connectionId: string, path: () => string) {
   /** Nodes at and below the path, for one that has no quota to count them; null where that cannot be had. */
   const countNodes = (): Promise<number | null> =>
     backend()
-      .call('walk.cost', { connectionId, path: path() })
+      .call('tree.countNodes', { connectionId, path: path() })
       .then(
         ({ nodes }) => nodes,
         () => null,

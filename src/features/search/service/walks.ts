@@ -6,7 +6,7 @@ import { HITS_MAX, type Hit } from '../contract.ts';
 import { noCounts } from '../../../app/contract/scan.ts';
 import type { TransferSide } from '../../../app/contract/jobs.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
-import { isAnswer, UsageError } from '../../../core/model/errors.ts';
+import { UsageError } from '../../../core/model/errors.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
 import { Control } from '../../../core/transfer/control.ts';
 import { Endpoint } from '../../../core/transfer/endpoint.ts';
@@ -48,11 +48,8 @@ export class Walks {
     });
   }
 
-  readonly handlers: HandlersOf<'walk.cost' | 'walk.steer' | 'search.run' | 'space.measure'> = {
-    'walk.cost': async ({ connectionId, path }, { signal }) => ({
-      nodes: await this.#count(connectionId, path, signal),
-    }),
-    'walk.steer': ({ walkId, paused, nodesPerSecondMax }) => {
+  readonly handlers: HandlersOf<'search.steer' | 'search.run' | 'search.measure'> = {
+    'search.steer': ({ walkId, paused, nodesPerSecondMax }) => {
       const [control] = [...this.#running].find(([, asked]) => asked.walkId === walkId) ?? [];
       control?.setNodesPerSecondMax(nodesPerSecondMax);
       if (paused) control?.pause();
@@ -80,28 +77,13 @@ export class Walks {
         return walking.counts;
       });
     },
-    'space.measure': (params, { signal }) =>
+    'search.measure': (params, { signal }) =>
       this.#walk(params, signal, (walking) =>
         params.sample
           ? sampleSpace(walking, params.path, this.#parts.ports.random)
           : measureSpace(walking, params.path),
       ),
   };
-
-  async #count(connectionId: string, path: string, signal: CancelSignal): Promise<number | null> {
-    const { connections, sources } = this.#parts;
-    const file = sources.files.find(connectionId);
-    if (file?.pointInTime !== undefined) return file.pointInTime.countNodes(path);
-    if (file !== undefined) return path === '/' ? (file.state.source?.nodes ?? null) : null;
-    const connection = connections.get(connectionId);
-    if ((await connection.client.identifyServer()).features.getAllChildrenNumber !== 'yes') return null;
-    try {
-      return (await connection.client.getAllChildrenNumber(path, { signal })) + 1;
-    } catch (error) {
-      if (isAnswer(error, 'NoAuth')) return null;
-      throw error;
-    }
-  }
 
   async #stillGround(
     { file, edited = false, at }: Extract<TransferSide, { kind: 'file' }>,
@@ -138,7 +120,7 @@ export class Walks {
     const hits: Hit[] = [];
     let waiting = false;
     const send = (): void =>
-      tell('walk.progress', { walkId: asked.walkId, counts: { ...counts }, hits: hits.splice(0), waiting });
+      tell('search.progress', { walkId: asked.walkId, counts: { ...counts }, hits: hits.splice(0), waiting });
     const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, send);
     const onWaiting = (now: boolean): void => {
       waiting = now;

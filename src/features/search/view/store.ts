@@ -99,7 +99,7 @@ export const useSearchStore = defineStore('search', () => {
     const { space } = of(connectionId);
     const { path } = space;
     const report = await space.walk.run(sample ? null : path, (asked, signal) =>
-      backend().call('space.measure', { ...asked, path, sample }, { signal }),
+      backend().call('search.measure', { ...asked, path, sample }, { signal }),
     );
     if (report !== null) Object.assign(space, { report, path });
   }

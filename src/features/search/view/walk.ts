@@ -67,7 +67,7 @@ export class Walk {
   /** Nodes at and below a path. A server goes through all its paths for it, so that the answer is kept a while. @throws ApiError */
   async costOf(path: string): Promise<number | null> {
     if (this.#cost?.path === path && Date.now() - this.#cost.atMs < COST_KEPT_MS) return this.#cost.nodes;
-    const { nodes } = await backend().call('walk.cost', { connectionId: this.#connectionId, path });
+    const { nodes } = await backend().call('tree.countNodes', { connectionId: this.#connectionId, path });
     this.#cost = { path, nodes, atMs: Date.now() };
     return nodes;
   }
@@ -85,7 +85,7 @@ export class Walk {
       void (this.#current === mine && Object.assign(this.state, change));
     set({ phase: 'running', counts: noCounts(), total: null, perSecond: 0, waiting: false, failure: null });
     this.#mark = { atMs: Date.now(), nodes: 0 };
-    const stop = backend().on('walk.progress', (progress) => {
+    const stop = backend().on('search.progress', (progress) => {
       if (progress.walkId !== mine.walkId || this.#current !== mine) return;
       this.#follow(progress);
       if (progress.hits.length > 0) onHits?.(progress.hits);
@@ -111,7 +111,7 @@ export class Walk {
     }
   }
 
-  #follow({ counts, waiting }: EventPayload<'walk.progress'>): void {
+  #follow({ counts, waiting }: EventPayload<'search.progress'>): void {
     Object.assign(this.state, { counts, waiting });
     const sinceMs = Date.now() - this.#mark.atMs;
     if (sinceMs < RATE_OVER_MS) return;
@@ -131,7 +131,7 @@ export class Walk {
     this.state.phase = paused ? 'paused' : 'running';
     this.#mark = { atMs: Date.now(), nodes: this.state.counts.nodes };
     backend()
-      .call('walk.steer', { walkId: this.#current.walkId, paused, nodesPerSecondMax: this.#rate })
+      .call('search.steer', { walkId: this.#current.walkId, paused, nodesPerSecondMax: this.#rate })
       .catch(() => this.stop());
   }
 
