@@ -5,6 +5,7 @@ import { createApp, watch, type App as VueApp } from 'vue';
 import { createApi, type Link } from './api/api-client.ts';
 import App from './App.vue';
 import { holdComposingKeys } from './base/composing-keys.ts';
+import { startHooks } from './base/start-hooks.ts';
 import { applyLanguage, i18n } from './i18n/i18n.ts';
 import { useText } from './i18n/use-text.ts';
 import { useAppStore } from './stores/app.ts';
@@ -14,10 +15,8 @@ import { useArrivalsStore } from './stores/arrivals.ts';
 import { useConnectionsStore } from './stores/connections.ts';
 import { useDialogsStore } from './stores/dialogs.ts';
 import { useKeepingStore } from './stores/keeping.ts';
-import { useLocalEnsemblesStore } from '../../features/local-ensemble/view/store.ts';
 import { useLeavingStore } from './stores/leaving.ts';
 import { useMenusStore } from './stores/menus.ts';
-import { useMonitoringStore } from '../../features/health/view/store.ts';
 import { useProfilesStore } from './stores/profiles.ts';
 import { useQuestionsStore } from './stores/questions.ts';
 import { askingForSecrets, useSecretsStore } from './stores/secrets.ts';
@@ -26,6 +25,7 @@ import { useHistoryStore } from './stores/history.ts';
 import { useTransfersStore } from './stores/jobs.ts';
 import { useTreeStore } from './stores/tree.ts';
 import { useWorkbenchStore } from './stores/workbench.ts';
+import './register.ts';
 import './theme/fonts.css';
 import './theme/tokens.css';
 import './theme/base.css';
@@ -45,13 +45,12 @@ export async function startView(link: Link, element: Element): Promise<VueApp> {
     useAppStore().start(),
     useProfilesStore().start(),
     useConnectionsStore().start(),
-    useLocalEnsemblesStore().start(),
+    ...startHooks.items.map(async (hook) => hook()),
     useTransfersStore().start(),
     useQuestionsStore().start(),
     useKeepingStore().start(),
   ];
   useHistoryStore();
-  useMonitoringStore();
   for (const result of await Promise.allSettled(started)) {
     if (result.status === 'rejected') toasts.fail(i18n.global.t('start.loadFailed'), result.reason);
   }

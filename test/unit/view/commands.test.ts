@@ -1,22 +1,27 @@
 /** The tables of commands and views: what is read from them holds together. */
 
 import { describe, expect, test } from 'vitest';
-import { canDo, COMMAND_IDS, commandRow, menuGroups } from '../../../src/app/view/base/commands.ts';
-import { KEY_BINDINGS } from '../../../src/app/view/base/key-bindings.ts';
+import { canDo, listCommandIds, commandRow, menuGroups } from '../../../src/app/view/base/commands.ts';
+import { listKeyBindings } from '../../../src/app/view/base/key-bindings.ts';
 import { closeTab, isView, NO_TABS, openTab } from '../../../src/app/view/base/tab-set.ts';
-import { VIEWS, viewsOf } from '../../../src/app/view/base/views.ts';
+import { viewsOf } from '../../../src/app/view/base/views.ts';
 import { nameOfCommand } from '../../../src/app/view/i18n/command-name.ts';
 import { i18n } from '../../../src/app/view/i18n/i18n.ts';
+import './load-features.ts';
 
 describe('commands', () => {
   test('each stands in one menu, once, but for the one that opens them', () => {
     const inMenus = (['file', 'node', 'view', 'go', 'help'] as const).flatMap((menu) => menuGroups(menu).flat());
-    expect(inMenus.toSorted()).toEqual(COMMAND_IDS.filter((id) => id !== 'showMenu').toSorted());
+    expect(inMenus.toSorted()).toEqual(
+      listCommandIds()
+        .filter((id) => id !== 'showMenu')
+        .toSorted(),
+    );
   });
 
   test('nothing is changed on a read-only connection, and the root stays', () => {
     const possible = (path: string | null, readOnly: boolean): string[] =>
-      COMMAND_IDS.filter((id) => commandRow(id)?.when !== undefined && canDo(id, { path, readOnly }));
+      listCommandIds().filter((id) => commandRow(id)?.when !== undefined && canDo(id, { path, readOnly }));
     expect(possible('/a', true)).toEqual([
       'readNewest',
       'searchBelow',
@@ -44,8 +49,8 @@ describe('commands', () => {
 describe('views', () => {
   test('the command that shows one has a name, and its keys are nobody else’s', () => {
     const taken = [
-      ...KEY_BINDINGS.flatMap(({ keys }) => keys),
-      ...Object.values(VIEWS).flatMap(({ keys }) => keys ?? []),
+      ...listKeyBindings().flatMap(({ keys }) => keys),
+      ...viewsOf(undefined).flatMap(({ keys }) => keys ?? []),
     ];
     const views = viewsOf(undefined);
     for (const { command, keys = [] } of views) {

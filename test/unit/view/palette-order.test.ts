@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { destroys, firstChosen, paletteOrder } from '../../../src/app/view/base/palette-order.ts';
 import { en } from '../../../src/app/view/i18n/en/index.ts';
 import { zhCn } from '../../../src/app/view/i18n/zh-cn/index.ts';
+import './load-features.ts';
 
 const ALL = { en: en.command, 'zh-CN': zhCn.command };
 

@@ -17,6 +17,7 @@ import { draftOfForm, formOf, newAuth, problemsOf } from '../../../src/app/view/
 import { groupProfiles, matchesSearch } from '../../../src/app/view/components/start/profile-groups.ts';
 import { areBehind } from '../../../src/app/view/components/workbench/left-behind.ts';
 import { DEFAULT_LAYOUT, loadLayout, saveLayout } from '../../../src/app/view/stores/layout.ts';
+import './load-features.ts';
 
 const paths = (set: TabSet): string[] =>
   set.tabs.map(({ path, preview, dirty }) => `${path}${preview ? '~' : ''}${dirty ? '*' : ''}`);

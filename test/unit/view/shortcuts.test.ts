@@ -3,16 +3,17 @@
 import { describe, expect, test } from 'vitest';
 import {
   commandFor,
-  KEY_BINDINGS,
+  listKeyBindings,
   keysOf,
   keysOnPlatform,
   pressName,
   showKeys,
   type KeyPress,
 } from '../../../src/app/view/base/key-bindings.ts';
-import { VIEWS } from '../../../src/app/view/base/views.ts';
+import { viewsOf } from '../../../src/app/view/base/views.ts';
+import './load-features.ts';
 
-const BINDINGS = [...KEY_BINDINGS, ...Object.values(VIEWS).map(({ keys = [] }) => ({ keys, scope: 'global' }))];
+const BINDINGS = [...listKeyBindings(), ...viewsOf(undefined).map(({ keys = [] }) => ({ keys, scope: 'global' }))];
 const listKeys = (mac: boolean): string[] => BINDINGS.flatMap(({ keys }) => keysOnPlatform(keys, mac));
 
 const NO_MODIFIERS = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };

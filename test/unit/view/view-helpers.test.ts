@@ -1,22 +1,29 @@
 import { describe, expect, test } from 'vitest';
 import { readConnectString } from '../../../src/app/view/base/connect-string.ts';
-import { commandFor, KEY_BINDINGS, pressName, showKeys, type KeyPress } from '../../../src/app/view/base/key-bindings.ts';
+import {
+  commandFor,
+  listKeyBindings,
+  pressName,
+  showKeys,
+  type KeyPress,
+} from '../../../src/app/view/base/key-bindings.ts';
 import { completionQuery, completions, tidyPath } from '../../../src/app/view/base/path-completion.ts';
 import { ScrollMap } from '../../../src/app/view/base/tree/scroll-map.ts';
 import { typeaheadRow } from '../../../src/app/view/base/tree/typeahead.ts';
 import { en } from '../../../src/app/view/i18n/en/index.ts';
+import './load-features.ts';
 
 const plain = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
 const press = (key: string, code: string, held: Partial<KeyPress> = {}): KeyPress => ({ ...plain, key, code, ...held });
 
 describe('key bindings', () => {
   test('no two commands share keys within a scope', () => {
-    const taken = KEY_BINDINGS.flatMap(({ scope, keys }) => keys.map((key) => `${scope} ${key}`));
+    const taken = listKeyBindings().flatMap(({ scope, keys }) => keys.map((key) => `${scope} ${key}`));
     expect(new Set(taken).size).toBe(taken.length);
   });
 
   test('every command has a name', () => {
-    for (const { command } of KEY_BINDINGS) expect(en.command).toHaveProperty(command);
+    for (const { command } of listKeyBindings()) expect(en.command).toHaveProperty(command);
   });
 
   test('Mod is Control, and Command on a Mac', () => {

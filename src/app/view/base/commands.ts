@@ -1,192 +1,83 @@
 /**
- * The table of commands: each stands here once, with all that is known of it. Keys (key-bindings.ts), the palette and
- * the menus of a node are read from it; its name is `command.<id>` in the messages, and
- * whoever can do it says so with `useCommand`. Within a menu the order of the rows counts.
- * Views have a table of their own (components/workbench/views.ts), from which the commands that show them come.
+ * The registry of commands: the app's own (app-commands.ts) and those of the features. Keys, the palette and the menus
+ * are read from it. The commands that show a view come from views.ts instead.
  */
 
+import type { MessageKey } from '../i18n/i18n.ts';
 import {
-  ChartPie,
-  ChevronsDownUp,
-  CloudDownload,
-  Copy,
-  Download,
-  Eye,
-  FilePlus2,
-  FolderInput,
-  GitCompare,
-  History,
-  KeyRound,
-  ListChecks,
-  MoveRight,
-  PencilLine,
-  RefreshCw,
-  Ruler,
-  Search,
-  SlidersHorizontal,
-  Star,
-  Trash2,
-  Upload,
-} from '@lucide/vue';
-import type { Component } from 'vue';
-import { mayHaveQuota, quotaSubject } from '../../../core/model/quota-nodes.ts';
+  COMMANDS,
+  type CommandRow,
+  type MenuName,
+  type OwnCommandId,
+  type OwnNodeCommandId,
+  type Subject,
+} from './app-commands.ts';
 
-/** What a command is asked to work on. */
-export interface Subject {
-  /** A node, or null while none is chosen. */
-  readonly path: string | null;
-  readonly readOnly: boolean;
+/** A feature adds the ID of each of its commands here by declaration merging. */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type
+export interface FeatureCommands {}
+
+/** The same for commands that act on one znode. */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type
+export interface FeatureNodeCommands {}
+
+export type NodeCommandId = OwnNodeCommandId | keyof FeatureNodeCommands;
+export type RegisteredCommandId = OwnCommandId | keyof FeatureCommands | keyof FeatureNodeCommands;
+
+export interface NodeTarget {
+  readonly connectionId: string;
+  readonly path: string;
 }
 
-export type MenuName = 'file' | 'node' | 'view' | 'go' | 'help';
-
-export interface CommandRow {
-  readonly icon?: Component;
-  /**
-   * Keys that work anywhere, e.g. `Mod+Shift+P`; first the one that menus show. `Mod` is Control, and Command on a Mac.
-   * key-bindings.ts replaces the keys that a Mac cannot use. Mod+0, Mod+- and Mod+= belong to the zoom.
-   * The browser's own keys that a page cannot have (Ctrl+W, Ctrl+T, Ctrl+N, Ctrl+Tab) need a second one that works there.
-   */
-  readonly keys?: readonly string[];
-  /** Keys that work while the focus is in the tree, where they go before the others. */
-  readonly treeKeys?: readonly string[];
-  /** Whether it can be done to a subject; without it, always. */
-  readonly when?: (subject: Subject) => boolean;
-  /** It needs a live ensemble: it is not offered on a node of a file. */
-  readonly live?: boolean;
-  /** It takes something away, even where it asks first: the palette never chooses it by itself. */
-  readonly destroys?: boolean;
-  /** A browser's menus leave it out. */
-  readonly desktopOnly?: boolean;
-  /** Red in menus. */
-  readonly danger?: boolean;
-  /**
-   * The menu and, after the colon, the group in it: a line stands between groups. `node` is also the menu of each node;
-   * all of them are in the desktop's menu bar (stores/menus.ts, hosts/electron/menu.ts), and in a browser behind one button.
-   */
-  readonly menu?: `${MenuName}:${string}`;
+export interface CommandDefinition extends CommandRow {
+  readonly title: MessageKey;
 }
 
-const onNode = ({ path }: Subject): boolean => path !== null;
-const writable = ({ path, readOnly }: Subject): boolean => path !== null && !readOnly;
-/** The root cannot go. */
-const movable = (subject: Subject): boolean => writable(subject) && subject.path !== '/';
+export interface NodeCommandDefinition extends CommandDefinition {
+  readonly menu: `node:${string}`;
+  /** A shorter title for the context menu of a znode. */
+  readonly menuTitle?: MessageKey;
+  readonly run: (node: NodeTarget) => void;
+}
 
-/** Checks each row, and keeps of their types the ids and menus. */
-const table = <const Rows extends Readonly<Record<string, CommandRow>>>(
-  rows: Rows,
-): { readonly [Id in keyof Rows]: Pick<Rows[Id], 'menu' & keyof Rows[Id]> } => rows;
+const definitions = new Map<string, CommandDefinition & Partial<Pick<NodeCommandDefinition, 'menuTitle' | 'run'>>>(
+  (Object.keys(COMMANDS) as OwnCommandId[]).map((id) => [id, { ...COMMANDS[id], title: `command.${id}` }]),
+);
 
-export const COMMANDS = table({
-  newConnection: { keys: ['Mod+Alt+N'], menu: 'file:new' },
-  openFile: { keys: ['Mod+O'], menu: 'file:new' },
-  startLocalEnsemble: { menu: 'file:new' },
-  startLocalServer: { menu: 'file:new' },
-  save: { keys: ['Mod+S'], menu: 'file:save' },
-  editConnection: { menu: 'file:connection' },
-  reopenConnection: { destroys: true, menu: 'file:connection' },
-  importConnections: { menu: 'file:connection' },
-  exportConnections: { menu: 'file:connection' },
-  closeTab: { keys: ['Alt+W', 'Mod+W'], destroys: true, menu: 'file:close' },
-  closeConnection: { keys: ['Mod+Shift+Alt+W'], destroys: true, menu: 'file:close' },
-  settings: { menu: 'file:settings' },
+/** Adds a command. It is enabled while a mounted component handles it with `useCommand`. */
+export function registerCommand(id: keyof FeatureCommands, definition: CommandDefinition): void {
+  definitions.set(id, definition);
+}
 
-  refreshBranch: { icon: RefreshCw, treeKeys: ['F5', 'Mod+R'], menu: 'node:read' },
-  readNewest: { live: true, icon: CloudDownload, keys: ['Shift+F5'], when: onNode, menu: 'node:read' },
-  searchBelow: { icon: Search, when: onNode, menu: 'node:read' },
-  spaceBelow: { icon: ChartPie, when: onNode, menu: 'node:read' },
-  createChild: { live: true, icon: FilePlus2, treeKeys: ['Insert'], when: writable, menu: 'node:change' },
-  renameNode: { live: true, icon: PencilLine, treeKeys: ['F2'], when: movable, menu: 'node:change' },
-  watchNode: { live: true, icon: Eye, when: onNode, menu: 'node:change' },
-  deleteNode: {
-    live: true,
-    icon: Trash2,
-    treeKeys: ['Delete', 'Mod+Backspace'],
-    when: movable,
-    destroys: true,
-    danger: true,
-    menu: 'node:change',
-  },
-  exportNode: { live: true, icon: Download, when: onNode, menu: 'node:subtree' },
-  importNode: { live: true, icon: Upload, when: writable, destroys: true, menu: 'node:subtree' },
-  copyNode: { icon: FolderInput, when: onNode, menu: 'node:subtree' },
-  moveNode: { live: true, icon: MoveRight, when: movable, destroys: true, menu: 'node:subtree' },
-  compareNode: { icon: GitCompare, when: onNode, menu: 'node:subtree' },
-  setAclBelow: { live: true, icon: KeyRound, when: writable, destroys: true, menu: 'node:subtree' },
-  editQuota: {
-    live: true,
-    icon: Ruler,
-    when: ({ path }) => path !== null && mayHaveQuota(quotaSubject(path)),
-    menu: 'node:subtree',
-  },
-  asConfiguration: { icon: SlidersHorizontal, when: onNode, menu: 'node:subtree' },
-  subtreeHistory: { live: true, icon: History, when: onNode, menu: 'node:subtree' },
-  copyPath: { icon: Copy, keys: ['Mod+Shift+C'], when: onNode, menu: 'node:copy' },
-  copyName: { when: onNode, menu: 'node:copy' },
-  collapseAll: { icon: ChevronsDownUp, menu: 'node:tree' },
+/** Adds a command to the menu of every znode. */
+export function registerNodeCommand(id: keyof FeatureNodeCommands, definition: NodeCommandDefinition): void {
+  definitions.set(id, definition);
+}
 
-  /** Opens the menus where the system has none: it stands in none of them. */
-  showMenu: { keys: ['F10'] },
-  showPalette: { keys: ['Mod+Shift+P', 'F1'], menu: 'view:commands' },
-  refresh: { keys: ['F5', 'Mod+R'], menu: 'view:commands' },
-  togglePanel: { keys: ['Mod+J'], menu: 'view:panel' },
-  showJobs: { icon: ListChecks, menu: 'view:activity' },
-  showHistory: { icon: History, menu: 'view:activity' },
-  themeSystem: { menu: 'view:theme' },
-  themeLight: { menu: 'view:theme' },
-  themeDark: { menu: 'view:theme' },
-  languageSystem: { menu: 'view:language' },
-  languageEnglish: { menu: 'view:language' },
-  languageChinese: { menu: 'view:language' },
+/** The definition of a command, or undefined if it is not registered. */
+export const commandRow = (id: string): ReturnType<typeof definitions.get> => definitions.get(id);
 
-  goToPath: { keys: ['Mod+P'], menu: 'go:path' },
-  toggleFavourite: { icon: Star, menu: 'go:path' },
-  back: { keys: ['Alt+ArrowLeft'], menu: 'go:way' },
-  forward: { keys: ['Alt+ArrowRight'], menu: 'go:way' },
-  goToParent: { keys: ['Alt+ArrowUp'], menu: 'go:way' },
-  focusTree: { keys: ['Mod+Shift+E'], menu: 'go:focus' },
-  filterTree: { keys: ['Mod+Alt+F'], menu: 'go:focus' },
-  focusNode: { keys: ['Mod+1'], menu: 'go:focus' },
-  nextTab: { keys: ['Mod+PageDown', 'Mod+Tab'], menu: 'go:tab' },
-  previousTab: { keys: ['Mod+PageUp', 'Mod+Shift+Tab'], menu: 'go:tab' },
-  startPage: { keys: ['Alt+Home'], menu: 'go:connection' },
-  nextConnection: { keys: ['Mod+Alt+PageDown'], menu: 'go:connection' },
-  previousConnection: { keys: ['Mod+Alt+PageUp'], menu: 'go:connection' },
-
-  showManual: { desktopOnly: true, menu: 'help:learn' },
-  showShortcuts: { menu: 'help:learn' },
-  showLogs: { desktopOnly: true, menu: 'help:report' },
-  copyDetails: { desktopOnly: true, menu: 'help:report' },
-  showAbout: { menu: 'help:about' },
-});
-
-/** The commands of this table. */
-export type OwnCommandId = keyof typeof COMMANDS;
-
-/** Those that are done to one node, wherever it is shown. */
-export type NodeCommandId = {
-  [Id in OwnCommandId]: (typeof COMMANDS)[Id] extends { readonly menu: `node:${string}` } ? Id : never;
-}[OwnCommandId];
-
-export const COMMAND_IDS = Object.keys(COMMANDS) as readonly OwnCommandId[];
-
-/** What is known of a command, or undefined where it is no command of this table. */
-export const commandRow = (id: string): CommandRow | undefined =>
-  Object.hasOwn(COMMANDS, id) ? COMMANDS[id as OwnCommandId] : undefined;
-
-/** Whether a command of this table can be done to a subject. */
-export const canDo = (id: OwnCommandId, subject: Subject): boolean => commandRow(id)?.when?.(subject) ?? true;
+/** Whether a command can be done to a subject. */
+export const canDo = (id: RegisteredCommandId, subject: Subject): boolean => commandRow(id)?.when?.(subject) ?? true;
 
 /** Whether a command is offered where nothing can change, as in a file. */
-export const isForStill = (id: OwnCommandId, format?: string): boolean =>
-  commandRow(id)?.live !== true || (id === 'exportNode' && format === 'dataDir');
+export const isForStill = (id: RegisteredCommandId, format?: string): boolean =>
+  commandRow(id)?.live !== true || commandRow(id)?.fileFormats?.includes(format ?? '') === true;
+
+/** The commands in order, by their `menu`. */
+function groupCommands(): readonly (readonly [place: string, ids: readonly RegisteredCommandId[]])[] {
+  const groups = new Map<string, RegisteredCommandId[]>();
+  for (const [id, { menu = '' }] of definitions)
+    groups.set(menu, [...(groups.get(menu) ?? []), id as RegisteredCommandId]);
+  const orderOf = (id: string): number => commandRow(id)?.order ?? 0;
+  return [...groups].map(([place, ids]) => [place, ids.sort((a, b) => orderOf(a) - orderOf(b))]);
+}
+
+export const listCommandIds = (): readonly RegisteredCommandId[] => groupCommands().flatMap(([, ids]) => ids);
 
 /** The commands of a menu in order, by group. */
-export function menuGroups(menu: MenuName): readonly (readonly OwnCommandId[])[] {
-  const groups = new Map<string, OwnCommandId[]>();
-  for (const id of COMMAND_IDS) {
-    const place = commandRow(id)?.menu ?? '';
-    if (place.startsWith(`${menu}:`)) groups.set(place, [...(groups.get(place) ?? []), id]);
-  }
-  return [...groups.values()];
-}
+export const menuGroups = (menu: MenuName): readonly (readonly RegisteredCommandId[])[] =>
+  groupCommands().flatMap(([place, ids]) => (place.startsWith(`${menu}:`) ? [ids] : []));
+
+/** The commands that act on one znode, in the order of menus. */
+export const listNodeCommands = (): readonly NodeCommandId[] => menuGroups('node').flat() as readonly NodeCommandId[];

@@ -3,7 +3,7 @@
  * Must hold: no two commands share keys within one scope.
  */
 
-import { COMMAND_IDS, commandRow } from './commands.ts';
+import { commandRow, listCommandIds } from './commands.ts';
 
 /** Where a binding works: anywhere, or while the focus is in the tree. */
 export type KeyScope = 'global' | 'tree';
@@ -15,14 +15,15 @@ export interface KeyBinding {
   readonly scope: KeyScope;
 }
 
-export const KEY_BINDINGS: readonly KeyBinding[] = COMMAND_IDS.flatMap((command) => {
-  const { keys = [], treeKeys = [] } = commandRow(command) ?? {};
-  const bindings: readonly KeyBinding[] = [
-    { command, keys, scope: 'global' },
-    { command, keys: treeKeys, scope: 'tree' },
-  ];
-  return bindings.filter((binding) => binding.keys.length > 0);
-});
+export const listKeyBindings = (): readonly KeyBinding[] =>
+  listCommandIds().flatMap((command) => {
+    const { keys = [], treeKeys = [] } = commandRow(command) ?? {};
+    const bindings: readonly KeyBinding[] = [
+      { command, keys, scope: 'global' },
+      { command, keys: treeKeys, scope: 'tree' },
+    ];
+    return bindings.filter((binding) => binding.keys.length > 0);
+  });
 
 /** Shortcuts that a Mac cannot use, and what replaces them there. `Ctrl` is the Mac's Control key. */
 const MAC_REPLACEMENTS: Readonly<Record<string, string>> = {
@@ -89,8 +90,9 @@ function keyName({ key, code }: KeyPress): string {
 /** The command that a key press asks for, or null. The scopes are tried in the order given. */
 export function commandFor(press: KeyPress, mac: boolean, scopes: readonly KeyScope[]): string | null {
   const name = pressName(press, mac);
+  const bindings = listKeyBindings();
   for (const scope of scopes) {
-    const found = KEY_BINDINGS.find(
+    const found = bindings.find(
       (binding) => binding.scope === scope && keysOnPlatform(binding.keys, mac).includes(name),
     );
     if (found !== undefined) return found.command;
@@ -130,5 +132,6 @@ export function showKeys(keys: string, mac: boolean): string {
 
 /** The keys that menus show for a command, or undefined when it has none. */
 export function keysOf(command: string, mac: boolean): string | undefined {
-  return keysOnPlatform(KEY_BINDINGS.find((binding) => binding.command === command)?.keys ?? [], mac)[0];
+  const { keys = [], treeKeys = [] } = commandRow(command) ?? {};
+  return keysOnPlatform(keys.length > 0 ? keys : treeKeys, mac)[0];
 }

@@ -1,16 +1,13 @@
-/** Which commands and views there are, by their texts, and what a command is called. */
+/** The names of views, tabs and commands. */
 
-import type { OwnCommandId } from '../base/commands.ts';
-import { en } from './en/index.ts';
+import { commandRow, type RegisteredCommandId } from '../base/commands.ts';
+import { viewsOf, type View, type ViewName } from '../base/views.ts';
 import type { MessageKey } from './i18n.ts';
 
-/** A view of a connection: it has texts here, and a row in components/workbench/views.ts. */
-export type ViewName = keyof typeof en.view;
+export type { ViewName } from '../base/views.ts';
 
 /** A row of base/commands.ts, or a view to be shown. */
-export type CommandId = OwnCommandId | `show${Capitalize<ViewName>}`;
-
-export const VIEW_NAMES = Object.keys(en.view) as readonly ViewName[];
+export type CommandId = RegisteredCommandId | View['command'];
 
 /** The tab of a view; behind a colon stands its subject, where a view has a tab for each. */
 export type ViewTab = ViewName | `${ViewName}:${string}`;
@@ -21,12 +18,9 @@ export function viewOfTab(tab: string): { readonly name: ViewName; readonly subj
   return { name: name as ViewName, subject: rest.join(':') };
 }
 
-/** The command that shows a view. */
-export const showing = <Name extends ViewName>(view: Name): `show${Capitalize<Name>}` =>
-  `show${view.charAt(0).toUpperCase()}${view.slice(1)}` as `show${Capitalize<Name>}`;
-
 /** The message with a command's name. */
 export function nameOfCommand(id: CommandId): MessageKey {
-  const view = VIEW_NAMES.find((name) => showing(name) === id);
-  return view === undefined ? `command.${id as OwnCommandId}` : `view.${view}.show`;
+  const title = commandRow(id)?.title ?? viewsOf(undefined).find(({ command }) => command === id)?.commandTitle;
+  if (title === undefined) throw new Error(`The command "${id}" is declared but not registered. Call registerCommand.`);
+  return title;
 }

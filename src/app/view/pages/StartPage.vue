@@ -1,26 +1,23 @@
 <script setup lang="ts">
 /** The first page: saved connections, and servers on this machine. */
-import { FolderOpen, Play, Plus, SlidersHorizontal, Waypoints } from '@lucide/vue';
-import { computed, ref, useTemplateRef } from 'vue';
+import { FolderOpen, Plus } from '@lucide/vue';
+import { computed, ref } from 'vue';
 import type { Profile } from '../../contract/connections.ts';
 import Button from '../components/base/Button.vue';
 import EmptyState from '../components/base/EmptyState.vue';
 import ErrorNote from '../components/base/ErrorNote.vue';
-import { useCommand } from '../components/base/use-command.ts';
 import { useCopy } from '../components/base/use-copy.ts';
 import Waiting from '../components/base/Waiting.vue';
-import LocalEnsembleSection from '../../../features/local-ensemble/view/LocalEnsembleSection.vue';
 import SecretPlace from '../components/passwords/SecretPlace.vue';
+import { startSections } from '../components/start/extension-points.ts';
 import { groupProfiles } from '../components/start/profile-groups.ts';
 import ProfileTable from '../components/start/ProfileTable.vue';
-import StartingSteps from '../../../features/local-ensemble/view/StartingSteps.vue';
 import FilterField from '../components/patterns/FilterField.vue';
 import { collator } from '../i18n/use-format.ts';
 import { useText } from '../i18n/use-text.ts';
 import { useAppStore } from '../stores/app.ts';
 import { useConnectionsStore } from '../stores/connections.ts';
 import { useDialogsStore } from '../stores/dialogs.ts';
-import { DEFAULT_OPTIONS, useLocalEnsemblesStore } from '../../../features/local-ensemble/view/store.ts';
 import { draftOf, newDraft, useProfilesStore } from '../stores/profiles.ts';
 import { useToastsStore } from '../stores/toasts.ts';
 import { useWorkbenchStore } from '../stores/workbench.ts';
@@ -29,7 +26,6 @@ const { t } = useText();
 const copyText = useCopy();
 const app = useAppStore();
 const store = useProfilesStore();
-const lab = useLocalEnsemblesStore();
 const dialogs = useDialogsStore();
 const toasts = useToastsStore();
 const workbench = useWorkbenchStore();
@@ -40,24 +36,19 @@ const busyId = ref<string | null>(null);
 const openIds = computed(() => new Set(connections.list.map(({ profileId }) => profileId)));
 /** Local servers have their own list. */
 const saved = computed(() => store.profiles.filter(({ labId }) => labId === null));
-const labSection = useTemplateRef<InstanceType<typeof LocalEnsembleSection>>('labSection');
-/** From the page with nothing on it, whose place the list of servers takes. */
-const asksOptions = ref<boolean>(false);
+const sectionRefs = startSections.items.map((useSection) => useSection());
+const sections = computed(() => sectionRefs.map(({ value }) => value));
 /** The very first time: one question, asked once. */
 const nothing = computed(
   () =>
     store.loaded &&
     store.failure === null &&
     saved.value.length === 0 &&
-    lab.labs.length === 0 &&
-    lab.creating === null &&
-    !asksOptions.value,
+    sections.value.every(({ isEmpty }) => isEmpty),
 );
-/** Those that the window begins with count until they are open. */
-const starting = computed(() =>
-  lab.labs.find(
-    ({ state, profileId }) => state === 'starting' || (app.beginning && profileId === app.info?.startProfileId),
-  ),
+const starting = computed(() => sections.value.find(({ progress }) => progress)?.progress);
+const emptyText = computed(
+  () => sections.value.find(({ noConnectionsText }) => noConnectionsText)?.noConnectionsText ?? 'start.emptyText',
 );
 const groups = computed(() =>
   groupProfiles(
@@ -99,32 +90,9 @@ function openFile(): void {
   dialogs.open({ kind: 'openFile', file: null });
 }
 
-/** One click makes the first one; for another, somebody has to mean it. */
-async function startLocal(servers: 1 | 3): Promise<void> {
-  if (lab.creating !== null) return;
-  if (lab.labs.length > 0) return labSection.value?.ask(servers);
-  try {
-    const made = await lab.create({ ...DEFAULT_OPTIONS, servers });
-    await workbench.openProfile(made.profileId);
-  } catch (thrown) {
-    toasts.fail(t('localEnsemble.createFailed'), thrown);
-  }
-}
-
 async function copy(profile: Profile): Promise<void> {
   await copyText(profile.connectString);
 }
-
-useCommand(
-  'startLocalEnsemble',
-  () => void startLocal(3),
-  () => lab.creating === null,
-);
-useCommand(
-  'startLocalServer',
-  () => void startLocal(1),
-  () => lab.creating === null,
-);
 </script>
 
 <template>
@@ -146,18 +114,28 @@ useCommand(
             <Button size="small" @click="store.load">{{ t('common.retry') }}</Button>
           </ErrorNote>
           <Waiting v-else-if="!store.loaded || (app.beginning && saved.length === 0 && !starting)" />
-          <StartingSteps v-else-if="saved.length === 0 && starting" class="first" :lab="starting" />
+          <component
+            :is="starting.component"
+            v-else-if="saved.length === 0 && starting"
+            class="first"
+            v-bind="starting.props"
+          />
           <EmptyState
             v-else-if="saved.length === 0"
             class="first"
             drawing="empty"
             :title="t('start.emptyTitle')"
-            :text="t(lab.labs.length === 0 ? 'start.emptyText' : 'start.emptyTextLocal')"
+            :text="t(emptyText)"
           >
             <template v-if="nothing">
-              <Button variant="primary" :icon="Waypoints" @click="startLocal(3)">{{ t('localEnsemble.startEnsemble') }}</Button>
-              <Button :icon="Play" @click="startLocal(1)">{{ t('localEnsemble.startServer') }}</Button>
-              <Button :icon="SlidersHorizontal" @click="asksOptions = true">{{ t('localEnsemble.withOptions') }}</Button>
+              <Button
+                v-for="{ icon, label, isPrimary, run } in sections.flatMap(({ welcomeActions }) => welcomeActions)"
+                :key="label"
+                :variant="isPrimary ? 'primary' : undefined"
+                :icon="icon"
+                @click="run"
+                >{{ t(label) }}</Button
+              >
               <Button :icon="Plus" @click="create">{{ t('start.newConnection') }}</Button>
               <Button :icon="FolderOpen" @click="openFile">{{ t('file.open') }}</Button>
             </template>
@@ -192,7 +170,14 @@ useCommand(
           </p>
         </section>
         <aside v-if="!app.beginning">
-          <LocalEnsembleSection v-if="!nothing" ref="labSection" :asks-at-once="asksOptions" @create="startLocal" />
+          <template v-if="!nothing">
+            <component
+              :is="content.component"
+              v-for="({ content }, index) in sections"
+              :key="index"
+              v-bind="content.props"
+            />
+          </template>
           <SecretPlace class="secrets" />
         </aside>
       </div>

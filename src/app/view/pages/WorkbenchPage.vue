@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** One open connection or file: its tree, its nodes, and what a connection has besides: panels, and the state of its session. */
-import { computed, defineAsyncComponent, shallowRef, watch } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
 import type { ConnectionState } from '../../contract/connections.ts';
+import SlotOutlet from '../components/base/SlotOutlet.vue';
 import Splitter from '../components/base/Splitter.vue';
 import ToastArea from '../components/base/ToastArea.vue';
 import { useCommand } from '../components/base/use-command.ts';
@@ -9,6 +10,7 @@ import FileBanner from '../components/files/FileBanner.vue';
 import FileStatus from '../components/files/FileStatus.vue';
 import { useUnknownNamesNote } from '../components/panels/use-ensemble-news.ts';
 import TreePane from '../components/tree/TreePane.vue';
+import { sourceBars } from '../components/workbench/extension-points.ts';
 import NodeArea from '../components/workbench/NodeArea.vue';
 import PanelArea from '../components/workbench/PanelArea.vue';
 import PathBar from '../components/workbench/PathBar.vue';
@@ -27,8 +29,6 @@ import { TREE_PX } from '../stores/layout.ts';
 import { useProfilesStore } from '../stores/profiles.ts';
 import { useTreeStore } from '../stores/tree.ts';
 import { useWorkbenchStore } from '../stores/workbench.ts';
-
-const TimeLine = defineAsyncComponent(() => import('../../../features/data-dir/view/TimeLine.vue'));
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -97,7 +97,7 @@ useCommand('refresh', () => void tree.of(connectionId).refreshAll());
       :saved-as="connection.productionAlias"
     />
     <PathBar :connection-id="connectionId" />
-    <TimeLine v-if="connection.source?.dataDir" :connection-id="connectionId" :source="connection.source" />
+    <SlotOutlet v-if="connection.source" :of="sourceBars" :props="{ connectionId, source: connection.source }" />
     <div class="panes">
       <Splitter
         v-model="desk.treePx"

@@ -9,6 +9,7 @@ import type { Profile, ProfileDraft, SessionEnding } from '../../contract/connec
 import type { ExpectedNode } from '../../contract/deletion.ts';
 import type { HistoryOperation } from '../../contract/history.ts';
 import type { TransferWork } from '../../contract/jobs.ts';
+import type { BoundComponent } from '../base/bound-component.ts';
 import { draftOf } from './profiles.ts';
 
 /** What a search looked for in values. */
@@ -30,7 +31,12 @@ export interface BrokenLock {
   readonly who: string;
 }
 
+/** A feature adds each of its dialogs here by declaration merging: the kind, and the fields of its request. */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type
+export interface FeatureDialogs {}
+
 export type DialogRequest =
+  | { [Kind in keyof FeatureDialogs]: { readonly kind: Kind } & FeatureDialogs[Kind] }[keyof FeatureDialogs]
   | {
       readonly kind: 'connection';
       readonly draft: ProfileDraft;
@@ -54,9 +60,7 @@ export type DialogRequest =
       readonly ephemerals: SessionEnding['ephemerals'];
     }
   | { readonly kind: 'removeProfile'; readonly profileId: string }
-  /** Shown by components/local-ensemble: */
-  | { readonly kind: 'serverFiles'; readonly labId: string; readonly serverId: number }
-  /** Shown by components/transfer and components/history: */
+  /** The app requests this dialog for its own jobs too, and a feature registers it. */
   | {
       readonly kind: 'transfer';
       readonly what: 'export' | 'import' | 'copy' | 'move' | 'compare' | 'delete';
@@ -91,15 +95,33 @@ export type DialogRequest =
       readonly found?: Found | undefined;
       readonly breaks?: BrokenLock;
     }
+  /** The value editor requests this dialog, and a feature registers it. */
   | {
-      readonly kind: 'changeValues' | 'changeAcls';
+      readonly kind: 'changeValues';
       readonly connectionId: string;
       readonly paths: readonly string[];
       readonly found?: Found | undefined;
     }
-  | { readonly kind: 'quota'; readonly connectionId: string; readonly path: string }
   | { readonly kind: 'renameNode'; readonly connectionId: string; readonly path: string }
   | { readonly kind: 'watchNode'; readonly connectionId: string; readonly path: string };
+
+type DialogRenderer<Request> = (request: Request) => BoundComponent;
+
+const renderers = new Map<string, DialogRenderer<never>>();
+
+/** Registers the component that shows a kind of request. The component emits `close`. */
+export function registerDialog<Kind extends DialogRequest['kind']>(
+  kind: Kind,
+  render: DialogRenderer<Extract<DialogRequest, { kind: Kind }>>,
+): void {
+  renderers.set(kind, render);
+}
+
+/** The registered dialog for a request, or undefined if the app shows that kind itself. */
+export function findDialog(request: DialogRequest): BoundComponent | undefined {
+  const render = renderers.get(request.kind) as DialogRenderer<DialogRequest> | undefined;
+  return render?.(request);
+}
 
 export const useDialogsStore = defineStore('dialogs', () => {
   const current = shallowRef<DialogRequest | null>(null);

@@ -2,7 +2,8 @@
 
 import { isView } from '../base/tab-set.ts';
 import { NATURAL, type NameOrder } from '../base/tree/name-order.ts';
-import { VIEW_NAMES, viewOfTab, type ViewName } from '../i18n/command-name.ts';
+import { findView } from '../base/views.ts';
+import { viewOfTab, type ViewName } from '../i18n/command-name.ts';
 
 export interface Layout {
   /** Paths of nodes and names of views. */
@@ -76,12 +77,12 @@ function usable(kept: Record<string, unknown>): Layout {
     strings(value, or)
       .filter((path) => path.startsWith('/'))
       .slice(0, max);
-  const known = (tab: string): boolean => !isView(tab) || VIEW_NAMES.includes(viewOfTab(tab).name);
+  const known = (tab: string): boolean => !isView(tab) || findView(viewOfTab(tab).name) !== undefined;
   const share = (value: unknown, or: number): number =>
     typeof value === 'number' && value >= 5 && value <= 95 ? value : or;
   const tabs = strings(kept['tabs'], []).filter(known).slice(0, TABS_MAX);
   const expanded = paths(kept['expanded'], PATHS_MAX, []);
-  const panel = VIEW_NAMES.find((name) => name === kept['panel']);
+  const panel = findView(kept['panel'])?.name;
   return {
     tabs,
     active: tabs.find((path) => path === kept['active']) ?? tabs[0] ?? null,

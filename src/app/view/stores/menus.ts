@@ -4,9 +4,11 @@ import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
 import type { Settings } from '../../contract/app.ts';
 import type { MenuEntry, PageMenu } from '../../contract/window.ts';
-import { commandRow, menuGroups, type OwnCommandId } from '../base/commands.ts';
+import type { OwnCommandId } from '../base/app-commands.ts';
+import { commandRow, menuGroups } from '../base/commands.ts';
 import { isEditCommand, runEditCommand } from '../base/edit-commands.ts';
-import { nameOfCommand, showing, VIEW_NAMES, type CommandId } from '../i18n/command-name.ts';
+import { viewsOf } from '../base/views.ts';
+import { nameOfCommand, type CommandId } from '../i18n/command-name.ts';
 import { useText } from '../i18n/use-text.ts';
 import { useAppStore } from './app.ts';
 import { backend } from './backend.ts';
@@ -53,7 +55,7 @@ export const useMenusStore = defineStore('menus', () => {
   const menus = computed((): readonly PageMenu[] =>
     MENUS.map((name) => {
       const groups: readonly (readonly CommandId[])[] = [
-        ...(name === 'view' ? [VIEW_NAMES.map(showing)] : []),
+        ...(name === 'view' ? [viewsOf(undefined).map(({ command }) => command)] : []),
         ...menuGroups(name),
       ];
       return {

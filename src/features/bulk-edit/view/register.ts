@@ -1,3 +1,37 @@
 /** Adds the bulk-edit feature to the UI. */
 
-export {};
+import { KeyRound, Replace } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { withProps } from '../../../app/view/base/bound-component.ts';
+import { selectionActions } from '../../../app/view/components/node/use-many-commands.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
+
+declare module '../../../app/view/stores/dialogs.ts' {
+  interface FeatureDialogs {
+    changeAcls: {
+      readonly connectionId: string;
+      readonly paths: readonly string[];
+      readonly found?: Found | undefined;
+    };
+  }
+}
+
+const ValuesDialog = defineAsyncComponent(() => import('./ValuesDialog.vue'));
+const AclsDialog = defineAsyncComponent(() => import('./AclsDialog.vue'));
+
+registerDialog('changeValues', ({ connectionId, paths, found }) =>
+  withProps(ValuesDialog, { connectionId, paths, sought: found?.sought }),
+);
+registerDialog('changeAcls', ({ connectionId, paths }) => withProps(AclsDialog, { connectionId, paths }));
+
+for (const [kind, icon, order] of [
+  ['changeValues', Replace, 10],
+  ['changeAcls', KeyRound, 20],
+] as const) {
+  selectionActions.add(({ connectionId, paths, readOnly, supportsWrites, found }) => {
+    if (!supportsWrites) return undefined;
+    const run = (): void => useDialogsStore().open({ kind, connectionId, paths, found: found?.() });
+    return { id: kind, icon, label: useText().t(`bulkEdit.${kind}`), disabled: readOnly, run };
+  }, order);
+}

@@ -1,3 +1,23 @@
 /** Adds the comparisons feature to the UI. */
 
-export {};
+import { Scale } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { registerView } from '../../../app/view/base/views.ts';
+import { mayPractise } from '../../playground/view/may-practise.ts';
+
+declare module '../../../app/view/base/views.ts' {
+  interface Views {
+    comparisons: true;
+  }
+}
+
+registerView('comparisons', {
+  title: 'view.comparisons.name',
+  commandTitle: 'view.comparisons.show',
+  order: 120,
+  icon: Scale,
+  place: 'tab',
+  when: mayPractise,
+  found: () => false,
+  component: defineAsyncComponent(() => import('./ComparisonsView.vue')),
+});

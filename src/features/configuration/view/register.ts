@@ -1,9 +1,26 @@
 /** Adds the configuration feature to the UI. */
 
+import { SlidersHorizontal } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { onNode } from '../../../app/view/base/app-commands.ts';
+import { registerNodeCommand } from '../../../app/view/base/commands.ts';
+import { registerView } from '../../../app/view/base/views.ts';
 import { nodeWatchSlot } from '../../../app/view/components/node/extensions.ts';
 import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
 import { editingViews } from '../../../app/view/stores/unsaved.ts';
 import { useConfigurationStore } from './store.ts';
+
+declare module '../../../app/view/base/views.ts' {
+  interface Views {
+    configuration: true;
+  }
+}
+
+declare module '../../../app/view/base/commands.ts' {
+  interface FeatureNodeCommands {
+    asConfiguration: true;
+  }
+}
 
 nodeWatchSlot.addLazy(() => import('./SettingWatchers.vue'));
 editingViews.add({
@@ -14,4 +31,26 @@ editingViews.add({
 sourceMovedListeners.add((connectionId) => {
   const configuration = useConfigurationStore();
   if (configuration.of(connectionId).here !== null) void configuration.read(connectionId, 'here');
+});
+
+registerView('configuration', {
+  title: 'view.configuration.name',
+  commandTitle: 'view.configuration.show',
+  order: 90,
+  icon: SlidersHorizontal,
+  place: 'tab',
+  found: (connectionId) =>
+    useConfigurationStore().places(connectionId).length > 0 ||
+    useConfigurationStore().firstPlace(connectionId) !== null,
+  component: defineAsyncComponent(() => import('./ConfigurationView.vue')),
+});
+
+registerNodeCommand('asConfiguration', {
+  title: 'command.asConfiguration',
+  menuTitle: 'tree.menu.asConfiguration',
+  icon: SlidersHorizontal,
+  menu: 'node:subtree',
+  order: 80,
+  when: onNode,
+  run: ({ connectionId, path }) => useConfigurationStore().show(connectionId, path),
 });

@@ -1,3 +1,22 @@
 /** Adds the console feature to the UI. */
 
-export {};
+import { Terminal } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { hasServers, registerView } from '../../../app/view/base/views.ts';
+
+declare module '../../../app/view/base/views.ts' {
+  interface Views {
+    console: true;
+  }
+}
+
+registerView('console', {
+  title: 'view.console.name',
+  commandTitle: 'view.console.show',
+  order: 160,
+  icon: Terminal,
+  place: 'panel',
+  keys: ['Mod+Shift+Y'],
+  when: hasServers,
+  component: defineAsyncComponent(() => import('./ConsolePanel.vue')),
+});

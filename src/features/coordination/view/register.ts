@@ -1,9 +1,38 @@
 /** Adds the coordination feature to the UI. */
 
+import { Lock, Server } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { registerView } from '../../../app/view/base/views.ts';
 import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
+import { recipeToolsSlot } from './extensions.ts';
 import { useCoordinationStore } from './store.ts';
+
+declare module '../../../app/view/base/views.ts' {
+  interface Views {
+    locks: true;
+    services: true;
+  }
+}
 
 sourceMovedListeners.add((connectionId) => {
   const coordination = useCoordinationStore();
   if (coordination.of(connectionId).report !== null) coordination.leaveSearch(connectionId);
+});
+
+registerView('locks', {
+  title: 'view.locks.name',
+  commandTitle: 'view.locks.show',
+  order: 60,
+  icon: Lock,
+  place: 'tab',
+  component: defineAsyncComponent(() => recipeToolsSlot.loadWith(import('./locks/LocksView.vue'))),
+});
+
+registerView('services', {
+  title: 'view.services.name',
+  commandTitle: 'view.services.show',
+  order: 70,
+  icon: Server,
+  place: 'tab',
+  component: defineAsyncComponent(() => recipeToolsSlot.loadWith(import('./services/ServicesView.vue'))),
 });

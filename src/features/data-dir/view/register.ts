@@ -1,11 +1,21 @@
 /** Adds the data-dir feature to the UI. */
 
+import { Clock } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
+import { withProps } from '../../../app/view/base/bound-component.ts';
+import { isDataDir, registerView } from '../../../app/view/base/views.ts';
 import { nodeTabs } from '../../../app/view/components/node/extensions.ts';
 import { treeDecorators } from '../../../app/view/components/tree/decorations.ts';
+import { homePages, sourceBars } from '../../../app/view/components/workbench/extension-points.ts';
 import { fileOpenedListeners } from '../../../app/view/stores/source-events.ts';
 import { useSinceThenDecorations } from './since-then.ts';
 import { useDataDirStore } from './store.ts';
+
+declare module '../../../app/view/base/views.ts' {
+  interface Views {
+    changes: true;
+  }
+}
 
 nodeTabs.add({
   id: 'life',
@@ -20,3 +30,19 @@ fileOpenedListeners.add(({ connectionId, source }, from) => {
   // What is found in the files goes back to where somebody came from, unless they choose otherwise.
   if (source?.dataDir && !from.source) useDataDirStore().of(connectionId).targetProfileId ??= from.profileId;
 });
+
+registerView('changes', {
+  title: 'view.changes.name',
+  commandTitle: 'view.changes.show',
+  order: 40,
+  icon: Clock,
+  place: 'tab',
+  when: isDataDir,
+  component: defineAsyncComponent(() => import('./ChangesView.vue')),
+});
+
+const DataDirView = defineAsyncComponent(() => import('./DataDirView.vue'));
+const TimeLine = defineAsyncComponent(() => import('./TimeLine.vue'));
+
+homePages.add(({ connectionId, source }) => source && withProps(DataDirView, { connectionId, source }));
+sourceBars.add(TimeLine, { when: ({ source }) => source.dataDir !== undefined });

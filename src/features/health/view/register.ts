@@ -1,6 +1,41 @@
 /** Adds the health feature to the UI. */
 
+import { ChartLine } from '@lucide/vue';
+import { computed, defineAsyncComponent } from 'vue';
+import { startHooks } from '../../../app/view/base/start-hooks.ts';
+import { hasServers, registerView } from '../../../app/view/base/views.ts';
+import { viewBadges } from '../../../app/view/components/workbench/extension-points.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
 import { alarmSources } from '../../../app/view/stores/status-store.ts';
 import { listStatusAlarms } from './active-alarms.ts';
+import { useMonitoringStore } from './store.ts';
+
+declare module '../../../app/view/base/views.ts' {
+  interface Views {
+    health: true;
+  }
+}
 
 alarmSources.add(listStatusAlarms);
+
+registerView('health', {
+  title: 'view.health.name',
+  commandTitle: 'view.health.show',
+  order: 30,
+  icon: ChartLine,
+  place: 'tab',
+  when: hasServers,
+  component: defineAsyncComponent(() => import('./HealthView.vue')),
+});
+
+// The store announces alarms, so it must exist before the view is opened.
+startHooks.add(() => void useMonitoringStore());
+
+viewBadges.add((connection) =>
+  computed(() => {
+    const figure = useMonitoringStore().of(connection().connectionId)?.alarms.length ?? 0;
+    return figure > 0
+      ? { health: { figure, note: useText().count('health.alarms.count', figure), troubled: true } }
+      : {};
+  }),
+);

@@ -1,3 +1,32 @@
 /** Adds the lab feature to the UI. */
 
-export {};
+import { Microscope } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { registerView } from '../../../app/view/base/views.ts';
+import { statusWarnings } from '../../../app/view/components/workbench/extension-points.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import { labOf } from './lab-of.ts';
+
+declare module '../../../app/view/base/views.ts' {
+  interface Views {
+    lab: true;
+  }
+}
+
+registerView('lab', {
+  title: 'view.lab.name',
+  commandTitle: 'view.lab.show',
+  order: 100,
+  icon: Microscope,
+  place: 'tab',
+  when: (state) => labOf(state) !== undefined,
+  component: defineAsyncComponent(() => import('./LabView.vue')),
+});
+
+statusWarnings.add((connection) => {
+  if (labOf(connection)?.onStage !== true) return undefined;
+  const { t } = useText();
+  const run = (): void => useWorkbenchStore().openView(connection.connectionId, 'lab');
+  return { icon: Microscope, label: t('lab.isOpen'), tooltip: t('lab.isOpenAbout'), run };
+});

@@ -1,11 +1,22 @@
 /** Adds the lenses feature to the UI. */
 
+import { Share2 } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { registerView } from '../../../app/view/base/views.ts';
 import { nodeBannerSlot, secretDetectors } from '../../../app/view/components/node/extensions.ts';
 import { treeDecorators } from '../../../app/view/components/tree/decorations.ts';
+import { viewListRows } from '../../../app/view/components/workbench/extension-points.ts';
 import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
 import NodeMeaning from './NodeMeaning.vue';
-import { useLensesStore } from './store.ts';
+import { placeOf, useLensesStore } from './store.ts';
+import { useProductRows } from './use-product-rows.ts';
 import { useTroubleDecorations } from './use-trouble-decorations.ts';
+
+declare module '../../../app/view/base/views.ts' {
+  interface Views {
+    products: true;
+  }
+}
 
 nodeBannerSlot.add(NodeMeaning);
 treeDecorators.add(useTroubleDecorations);
@@ -17,3 +28,20 @@ sourceMovedListeners.add((connectionId) => {
     if (lenses.readingOf(connectionId, product).report) void lenses.read(connectionId, product);
   void lenses.find(connectionId);
 });
+
+registerView('products', {
+  title: 'view.products.name',
+  commandTitle: 'view.products.show',
+  order: 110,
+  icon: Share2,
+  place: 'tab',
+  // Above the tree stand the products themselves.
+  found: () => false,
+  each: {
+    component: defineAsyncComponent(() => import('./ProductView.vue')),
+    title: (connectionId, subject) => useLensesStore().titleOf(connectionId, placeOf(subject)),
+  },
+  component: defineAsyncComponent(() => import('./ProductsView.vue')),
+});
+
+viewListRows.add(useProductRows);

@@ -1,5 +1,25 @@
 /** Adds the playground feature to the UI. */
 
+import { FlaskConical } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { registerView } from '../../../app/view/base/views.ts';
 import { recipeToolsSlot } from '../../coordination/view/extensions.ts';
+import { mayPractise } from './may-practise.ts';
+
+declare module '../../../app/view/base/views.ts' {
+  interface Views {
+    practice: true;
+  }
+}
 
 recipeToolsSlot.addLazy(() => import('./TryButton.vue'));
+
+registerView('practice', {
+  title: 'view.practice.name',
+  commandTitle: 'view.practice.show',
+  order: 170,
+  icon: FlaskConical,
+  place: 'panel',
+  when: mayPractise,
+  component: defineAsyncComponent(() => import('./PracticePanel.vue')),
+});

@@ -1,3 +1,34 @@
 /** Adds the quotas feature to the UI. */
 
-export {};
+import { Ruler } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { withProps } from '../../../app/view/base/bound-component.ts';
+import { registerNodeCommand } from '../../../app/view/base/commands.ts';
+import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
+import { mayHaveQuota, quotaSubject } from '../../../core/model/quota-nodes.ts';
+
+declare module '../../../app/view/base/commands.ts' {
+  interface FeatureNodeCommands {
+    editQuota: true;
+  }
+}
+
+declare module '../../../app/view/stores/dialogs.ts' {
+  interface FeatureDialogs {
+    quota: { readonly connectionId: string; readonly path: string };
+  }
+}
+
+const QuotaDialog = defineAsyncComponent(() => import('./QuotaDialog.vue'));
+
+registerDialog('quota', ({ connectionId, path }) => withProps(QuotaDialog, { key: path, connectionId, path }));
+
+registerNodeCommand('editQuota', {
+  title: 'command.editQuota',
+  icon: Ruler,
+  menu: 'node:subtree',
+  order: 70,
+  live: true,
+  when: ({ path }) => path !== null && mayHaveQuota(quotaSubject(path)),
+  run: ({ connectionId, path }) => useDialogsStore().open({ kind: 'quota', connectionId, path: quotaSubject(path) }),
+});

@@ -1,8 +1,30 @@
 /** Adds the search feature to the UI. */
 
+import { ChartPie, Search } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { onNode } from '../../../app/view/base/app-commands.ts';
+import { registerNodeCommand } from '../../../app/view/base/commands.ts';
+import { registerView } from '../../../app/view/base/views.ts';
+import { nameSearches } from '../../../app/view/components/workbench/extension-points.ts';
 import { knownPathSources } from '../../../app/view/stores/paths.ts';
 import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
+import { asToken } from '../../../core/filter/tokens.ts';
+import { visible } from '../../../core/model/visible-text.ts';
 import { useSearchStore } from './store.ts';
+
+declare module '../../../app/view/base/views.ts' {
+  interface Views {
+    search: true;
+    space: true;
+  }
+}
+
+declare module '../../../app/view/base/commands.ts' {
+  interface FeatureNodeCommands {
+    searchBelow: true;
+    spaceBelow: true;
+  }
+}
 
 knownPathSources.add((connectionId) => {
   const { search } = useSearchStore().of(connectionId);
@@ -15,3 +37,42 @@ sourceMovedListeners.add((connectionId) => {
   search.hits = [];
   space.report = null;
 });
+
+registerView('search', {
+  title: 'view.search.name',
+  commandTitle: 'view.search.show',
+  order: 20,
+  icon: Search,
+  place: 'tab',
+  // Microsoft Pinyin uses Ctrl+Shift+F to switch between simplified and traditional characters.
+  keys: ['Mod+Shift+F', 'Mod+Alt+S'],
+  component: defineAsyncComponent(() => import('./SearchView.vue')),
+});
+
+registerView('space', {
+  title: 'view.space.name',
+  commandTitle: 'view.space.show',
+  order: 80,
+  icon: ChartPie,
+  place: 'tab',
+  component: defineAsyncComponent(() => import('./space/SpaceView.vue')),
+});
+
+registerNodeCommand('searchBelow', {
+  title: 'command.searchBelow',
+  icon: Search,
+  menu: 'node:read',
+  when: onNode,
+  run: ({ connectionId, path }) =>
+    useSearchStore().showSearch(connectionId, `below ${asToken(visible(path))} `, 'focus'),
+});
+
+registerNodeCommand('spaceBelow', {
+  title: 'command.spaceBelow',
+  icon: ChartPie,
+  menu: 'node:read',
+  when: onNode,
+  run: ({ connectionId, path }) => useSearchStore().showSpace(connectionId, path),
+});
+
+nameSearches.add((connectionId, filter) => useSearchStore().showSearch(connectionId, filter, 'run'));

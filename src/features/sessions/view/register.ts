@@ -1,9 +1,28 @@
 /** Adds the sessions feature to the UI. */
 
+import { Users } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { hasServers, registerView } from '../../../app/view/base/views.ts';
 import { ephemeralOwnerLinks } from '../../../app/view/components/node/extensions.ts';
 import { useSessionsStore } from './store.ts';
+
+declare module '../../../app/view/base/views.ts' {
+  interface Views {
+    sessions: true;
+  }
+}
 
 ephemeralOwnerLinks.add({
   label: 'sessions.owner',
   open: (connectionId, sessionId) => void useSessionsStore().show(connectionId, sessionId),
+});
+
+registerView('sessions', {
+  title: 'view.sessions.name',
+  commandTitle: 'view.sessions.show',
+  order: 50,
+  icon: Users,
+  place: 'tab',
+  when: hasServers,
+  component: defineAsyncComponent(() => import('./SessionsView.vue')),
 });

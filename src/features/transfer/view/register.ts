@@ -1,6 +1,96 @@
 /** Adds the transfer feature to the UI. */
 
+import { Download, FolderInput, GitCompare, MoveRight, Upload } from '@lucide/vue';
+import { movable, onNode, writable } from '../../../app/view/base/app-commands.ts';
+import { withProps } from '../../../app/view/base/bound-component.ts';
+import { registerNodeCommand, type NodeTarget } from '../../../app/view/base/commands.ts';
+import { together } from '../../../app/view/base/together.ts';
 import { jobConflictSlot } from '../../../app/view/components/jobs/extensions.ts';
+import { registerSelectionCommand, type NodeSelection } from '../../../app/view/components/node/use-many-commands.ts';
+import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import OtherPolicy from './OtherPolicy.vue';
+import type { TransferKind } from './transfer-form.ts';
+import TransferDialog from './TransferDialog.vue';
+
+declare module '../../../app/view/base/commands.ts' {
+  interface FeatureNodeCommands {
+    exportNode: true;
+    importNode: true;
+    copyNode: true;
+    moveNode: true;
+    compareNode: true;
+  }
+}
 
 jobConflictSlot.add(OtherPolicy);
+
+registerDialog('transfer', ({ what, connectionId, path, only, exact, ready }) =>
+  withProps(TransferDialog, { kind: what, connectionId, path, only, exact, ready }),
+);
+
+const openForNode =
+  (what: TransferKind) =>
+  (node: NodeTarget): void =>
+    useDialogsStore().open({ kind: 'transfer', what, ...node });
+
+const openForSelection =
+  (what: TransferKind) =>
+  ({ connectionId, paths, found }: NodeSelection): void =>
+    useDialogsStore().open({ kind: 'transfer', what, connectionId, exact: found !== undefined, ...together(paths) });
+
+registerNodeCommand('exportNode', {
+  title: 'command.exportNode',
+  icon: Download,
+  menu: 'node:subtree',
+  order: 10,
+  live: true,
+  fileFormats: ['dataDir'],
+  when: onNode,
+  run: openForNode('export'),
+});
+
+registerNodeCommand('importNode', {
+  title: 'command.importNode',
+  icon: Upload,
+  menu: 'node:subtree',
+  order: 20,
+  live: true,
+  destroys: true,
+  when: writable,
+  run: openForNode('import'),
+});
+
+registerNodeCommand('copyNode', {
+  title: 'command.copyNode',
+  menuTitle: 'tree.menu.copyNode',
+  icon: FolderInput,
+  menu: 'node:subtree',
+  order: 30,
+  when: onNode,
+  run: openForNode('copy'),
+});
+
+registerNodeCommand('moveNode', {
+  title: 'command.moveNode',
+  menuTitle: 'tree.menu.moveNode',
+  icon: MoveRight,
+  menu: 'node:subtree',
+  order: 40,
+  live: true,
+  destroys: true,
+  when: movable,
+  run: openForNode('move'),
+});
+
+registerNodeCommand('compareNode', {
+  title: 'command.compareNode',
+  menuTitle: 'tree.menu.compareNode',
+  icon: GitCompare,
+  menu: 'node:subtree',
+  order: 50,
+  when: onNode,
+  run: openForNode('compare'),
+});
+
+registerSelectionCommand('exportNode', 40, openForSelection('export'));
+registerSelectionCommand('copyNode', 50, openForSelection('copy'));

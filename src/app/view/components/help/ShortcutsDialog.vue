@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Lists every keyboard shortcut of this platform, from the tables of commands and views. */
 import { computed } from 'vue';
-import { KEY_BINDINGS, keysOnPlatform, showKeys } from '../../base/key-bindings.ts';
+import { keysOnPlatform, listKeyBindings, showKeys } from '../../base/key-bindings.ts';
 import { nameOfCommand, type CommandId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { isMac } from '../../stores/commands.ts';
@@ -13,7 +13,7 @@ const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 
 const bindings = [
-  ...KEY_BINDINGS,
+  ...listKeyBindings(),
   ...viewsOf(undefined).flatMap(({ command, keys }) => (keys === undefined ? [] : { command, keys, scope: 'global' })),
 ];
 const sections = computed(() =>

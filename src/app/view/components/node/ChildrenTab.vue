@@ -5,7 +5,7 @@
  */
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { joinPath } from '../../../../core/model/zpath.ts';
-import { canDo, type NodeCommandId } from '../../base/commands.ts';
+import { canDo, listNodeCommands, type NodeCommandId } from '../../base/commands.ts';
 import { commandFor } from '../../base/key-bindings.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -30,7 +30,7 @@ import ChildNameCell from './ChildNameCell.vue';
 import ChildValueCell from './ChildValueCell.vue';
 import { useManyCommands } from './use-many-commands.ts';
 import { useNodeAccess } from './use-node-access.ts';
-import { NODE_COMMANDS, useNodeCommands } from './use-node-commands.ts';
+import { useNodeCommands } from './use-node-commands.ts';
 
 const ROW_PX = 30;
 /** Those whose keys work on a row; the others are the tree's, or the open node's. */
@@ -118,7 +118,7 @@ function onCommand(event: KeyboardEvent): boolean {
   const [only, second] = chosen.names.value;
   if (second !== undefined) return false;
   const name = only ?? activeName.value;
-  const id = NODE_COMMANDS.find((each) => each === command);
+  const id = listNodeCommands().find((each) => each === command);
   if (name === undefined || id === undefined || !OF_ROWS.includes(id)) return false;
   const node = { connectionId, path: joinPath(path, name) };
   if (canDo(id, { path: node.path, readOnly: access.value.readOnly }) && access.value.can.write)

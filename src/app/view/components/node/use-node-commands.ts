@@ -1,31 +1,24 @@
 /**
  * What can be done to one node, wherever it is shown: by the keys of the tree, the palette, and every menu of a node.
- * Which there are, their icons, order and conditions stand in base/commands.ts; here is what each does.
+ * Which there are, their icons, order and conditions stand in base/commands.ts; here is what the app's own do.
  */
 
-import { asToken } from '../../../../core/filter/tokens.ts';
-import { quotaSubject } from '../../../../core/model/quota-nodes.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
 import { nodeName } from '../../../../core/model/zpath.ts';
+import type { OwnNodeCommandId } from '../../base/app-commands.ts';
 import { canDo, commandRow, isForStill, menuGroups, type NodeCommandId } from '../../base/commands.ts';
+import { nameOfCommand } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
-import { useConfigurationStore } from '../../../../features/configuration/view/store.ts';
 import { abilitiesOf, useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useNodeStore } from '../../stores/node.ts';
-import { useSearchStore } from '../../../../features/search/view/store.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import type { MenuItem } from '../base/menu-item.ts';
 import { useCopy } from '../base/use-copy.ts';
-import type { TransferKind } from '../../../../features/transfer/view/transfer-form.ts';
-
-/** In the order of menus. */
-export const NODE_COMMANDS = menuGroups('node').flat() as readonly NodeCommandId[];
 
 interface Node {
   readonly connectionId: string;
@@ -38,8 +31,8 @@ export interface NodeCommands {
   readonly menu: (node: Node, readOnly: boolean, tree: boolean) => MenuItem[];
 }
 
-/** The handler of each node command. */
-function useNodeCommandHandlers(): Readonly<Record<NodeCommandId, (node: Node) => void>> {
+/** The handler of each of the app's own node commands. */
+function useNodeCommandHandlers(): Readonly<Record<OwnNodeCommandId, (node: Node) => void>> {
   const { t } = useText();
   const copy = useCopy();
   const connections = useConnectionsStore();
@@ -50,12 +43,7 @@ function useNodeCommandHandlers(): Readonly<Record<NodeCommandId, (node: Node) =
   const workbench = useWorkbenchStore();
   const nodes = useNodeStore();
   const acls = useAclStore();
-  const configurations = useConfigurationStore();
 
-  const transfer =
-    (what: TransferKind) =>
-    (node: Node): void =>
-      dialogs.open({ kind: 'transfer', what, ...node });
   async function readNewest(connectionId: string, path: string): Promise<void> {
     workbench.openNode(connectionId, path);
     if (connections.byId.get(connectionId)?.state === 'connectedReadOnly')
@@ -77,20 +65,10 @@ function useNodeCommandHandlers(): Readonly<Record<NodeCommandId, (node: Node) =
     renameNode: (node) => dialogs.open({ kind: 'renameNode', ...node }),
     watchNode: (node) => dialogs.open({ kind: 'watchNode', ...node }),
     deleteNode: (node) => dialogs.open({ kind: 'deleteNode', ...node }),
-    exportNode: transfer('export'),
-    importNode: transfer('import'),
-    copyNode: transfer('copy'),
-    moveNode: transfer('move'),
-    compareNode: transfer('compare'),
     setAclBelow: ({ connectionId, path }) => {
       workbench.openNode(connectionId, path, true);
       acls.showSubtreeEditor(connectionId, path);
     },
-    asConfiguration: ({ connectionId, path }) => configurations.show(connectionId, path),
-    searchBelow: ({ connectionId, path }) =>
-      useSearchStore().showSearch(connectionId, `below ${asToken(visible(path))} `, 'focus'),
-    spaceBelow: ({ connectionId, path }) => useSearchStore().showSpace(connectionId, path),
-    editQuota: ({ connectionId, path }) => dialogs.open({ kind: 'quota', connectionId, path: quotaSubject(path) }),
     subtreeHistory: ({ path }) => activity.showHistory(path),
     copyPath: ({ path }) => void copy(path),
     copyName: ({ path }) => void copy(nodeName(path)),
@@ -98,11 +76,17 @@ function useNodeCommandHandlers(): Readonly<Record<NodeCommandId, (node: Node) =
   };
 }
 
-export function useNodeCommands(): NodeCommands {
+/** The label of a command in the context menu of a znode, which may be shorter than its name. */
+export function getMenuLabel(id: NodeCommandId): string {
   const { t, any } = useText();
+  return any(`tree.menu.${id}`) ?? t(commandRow(id)?.menuTitle ?? nameOfCommand(id));
+}
+
+export function useNodeCommands(): NodeCommands {
   const connections = useConnectionsStore();
   const commands = useCommandsStore();
-  const handlers = useNodeCommandHandlers();
+  const handlers: Partial<Record<NodeCommandId, (node: Node) => void>> = useNodeCommandHandlers();
+  const run: NodeCommands['run'] = (id, node) => (handlers[id] ?? commandRow(id)?.run)?.(node);
 
   function item(id: NodeCommandId, node: Node, readOnly: boolean, tree: boolean): MenuItem {
     const { icon, danger, keys, treeKeys } = commandRow(id) ?? {};
@@ -110,15 +94,15 @@ export function useNodeCommands(): NodeCommands {
       id,
       icon,
       danger,
-      label: any(`tree.menu.${id}`) ?? t(`command.${id}`),
+      label: getMenuLabel(id),
       keys: (tree ? treeKeys : keys) ? commands.keysShown(id) : undefined,
       disabled: !canDo(id, { path: node.path, readOnly }),
-      run: () => handlers[id](node),
+      run: () => run(id, node),
     };
   }
 
   return {
-    run: (id, node) => handlers[id](node),
+    run,
     menu(node, readOnly, tree) {
       const state = connections.byId.get(node.connectionId);
       const groups = menuGroups('node') as readonly (readonly NodeCommandId[])[];

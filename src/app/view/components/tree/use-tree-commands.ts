@@ -1,16 +1,14 @@
 /** Registers the tree's handlers for the node commands, which keys, the palette and the menu bar run. */
 
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { canDo, isForStill, type NodeCommandId } from '../../base/commands.ts';
+import { canDo, isForStill, listNodeCommands, type NodeCommandId } from '../../base/commands.ts';
 import { commandFor } from '../../base/key-bindings.ts';
 import { isMac, useCommandsStore } from '../../stores/commands.ts';
 import { abilitiesOf } from '../../stores/connections.ts';
 import type { MenuAction } from '../base/menu-item.ts';
 import { useCommand } from '../base/use-command.ts';
-import { NODE_COMMANDS, useNodeCommands } from '../node/use-node-commands.ts';
+import { useNodeCommands } from '../node/use-node-commands.ts';
 
-/** The keys of `copyPath` copy the path of the open znode (workbench/PathBar.vue). */
-const TREE_COMMANDS = NODE_COMMANDS.filter((id) => id !== 'copyPath');
 /** These commands only affect the display, so they follow the cursor whatever is selected. */
 const DISPLAY_COMMANDS: ReadonlySet<NodeCommandId> = new Set(['refreshBranch', 'collapseAll']);
 
@@ -30,6 +28,8 @@ interface TreeCommandSource {
 export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEvent) => void {
   const commands = useCommandsStore();
   const nodeCommands = useNodeCommands();
+  /** The keys of `copyPath` copy the path of the open znode (workbench/PathBar.vue). */
+  const treeCommands = listNodeCommands().filter((id) => id !== 'copyPath');
 
   /** @returns null if the command is unavailable */
   function findAction(id: NodeCommandId): (() => void) | null {
@@ -43,7 +43,7 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
     return () => nodeCommands.run(id, { connectionId: connection.connectionId, path: path ?? '/' });
   }
 
-  for (const id of TREE_COMMANDS)
+  for (const id of treeCommands)
     useCommand(
       id,
       () => findAction(id)?.(),
@@ -53,7 +53,7 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
   return (event) => {
     // A table with checked rows takes over these commands, but a key in the tree always means the tree's rows.
     const pressed = commandFor(event, isMac, ['tree']);
-    const id = TREE_COMMANDS.find((each) => each === pressed);
+    const id = treeCommands.find((each) => each === pressed);
     const action = id === undefined ? null : findAction(id);
     action?.();
     if (action !== null || (id === undefined && commands.press(event, ['tree']))) event.preventDefault();

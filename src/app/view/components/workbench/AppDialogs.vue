@@ -2,9 +2,10 @@
 /** The dialogs that belong to no page: shown when stores/dialogs.ts asks for them. */
 import { computed, defineAsyncComponent, ref } from 'vue';
 import { isView } from '../../base/tab-set.ts';
-import type { ViewName } from '../../i18n/command-name.ts';
+import { getView } from '../../base/views.ts';
+import { viewOfTab } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
+import { findDialog, useDialogsStore } from '../../stores/dialogs.ts';
 import { useLeavingStore } from '../../stores/leaving.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
 import { useSecretsStore } from '../../stores/secrets.ts';
@@ -15,8 +16,6 @@ import ConnectionDialog from '../connection/ConnectionDialog.vue';
 import SecretsDialog from '../connection/SecretsDialog.vue';
 import OpenFileDialog from '../files/OpenFileDialog.vue';
 import UndoDialog from '../history/UndoDialog.vue';
-import ServerFilesDialog from '../../../../features/local-ensemble/view/ServerFilesDialog.vue';
-import TransferDialog from '../../../../features/transfer/view/TransferDialog.vue';
 import CommandPalette from './CommandPalette.vue';
 import EndSessionDialog from './EndSessionDialog.vue';
 import GoToPathDialog from './GoToPathDialog.vue';
@@ -38,6 +37,7 @@ const secrets = useSecretsStore();
 const toasts = useToastsStore();
 const busy = ref<boolean>(false);
 const current = computed(() => dialogs.current);
+const registered = computed(() => dialogs.current && findDialog(dialogs.current));
 
 /** The question of a dialog that only asks, and what its answer does. */
 const question = computed(() => {
@@ -46,7 +46,7 @@ const question = computed(() => {
     const { connectionId, path } = request;
     return {
       title: t('workbench.closeTabTitle'),
-      text: t('workbench.closeTabText', { path: isView(path) ? t(`view.${path as ViewName}.name`) : path }),
+      text: t('workbench.closeTabText', { path: isView(path) ? t(getView(viewOfTab(path).name).title) : path }),
       confirm: t('workbench.discard'),
       doing: '',
       run: async () => workbench.closeTab(connectionId, path),
@@ -113,22 +113,6 @@ async function answer(): Promise<void> {
     :ephemerals="current.ephemerals"
     @close="dialogs.close"
   />
-  <ServerFilesDialog
-    v-else-if="current?.kind === 'serverFiles'"
-    :lab-id="current.labId"
-    :server-id="current.serverId"
-    @close="dialogs.close"
-  />
-  <TransferDialog
-    v-else-if="current?.kind === 'transfer'"
-    :kind="current.what"
-    :connection-id="current.connectionId"
-    :path="current.path"
-    :only="current.only"
-    :exact="current.exact"
-    :ready="current.ready"
-    @close="dialogs.close"
-  />
   <UndoDialog
     v-else-if="current?.kind === 'undo'"
     :connection-id="current.connectionId"
@@ -136,6 +120,7 @@ async function answer(): Promise<void> {
     :indexes="current.indexes"
     @close="dialogs.close"
   />
+  <component :is="registered.component" v-else-if="registered" v-bind="registered.props" @close="dialogs.close" />
   <ConfirmDialog
     v-if="question"
     open

@@ -1,16 +1,17 @@
 <script setup lang="ts">
 /** The overview: of an ensemble, or of a data directory. */
-import { computed, defineAsyncComponent } from 'vue';
+import { computed } from 'vue';
 import { useConnectionsStore } from '../../stores/connections.ts';
+import { homePages } from './extension-points.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
-const OverviewView = defineAsyncComponent(() => import('../../../../features/overview/view/OverviewView.vue'));
-const DataDirView = defineAsyncComponent(() => import('../../../../features/data-dir/view/DataDirView.vue'));
 const connections = useConnectionsStore();
-const connection = computed(() => connections.byId.get(connectionId));
+const page = computed(() => {
+  const connection = connections.byId.get(connectionId);
+  return connection && homePages.items.flatMap((findPage) => findPage(connection) ?? [])[0];
+});
 </script>
 
 <template>
-  <DataDirView v-if="connection?.source" :connection-id="connectionId" :source="connection.source" />
-  <OverviewView v-else-if="connection" :connection-id="connectionId" />
+  <component :is="page.component" v-if="page" v-bind="page.props" />
 </template>

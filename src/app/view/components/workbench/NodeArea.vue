@@ -11,7 +11,7 @@ import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
 import { nodeWatchSlot } from '../node/extensions.ts';
 import NodeTabs from './NodeTabs.vue';
-import { HOME_VIEW, VIEWS, viewsOf } from '../../base/views.ts';
+import { getView, HOME_VIEW, viewsOf } from '../../base/views.ts';
 
 /** This many stay as they are when another tab is chosen. */
 const KEPT_MAX = 12;
@@ -31,7 +31,7 @@ const shown = computed(() => {
   if (path === null) return null;
   if (!isView(path)) return { component: NodeView, props: { connectionId, path } };
   const { name, subject } = viewOfTab(path);
-  const { component, each } = VIEWS[name];
+  const { component, each } = getView(name);
   return each === undefined || subject === ''
     ? { component, props: { connectionId } }
     : { component: each.component, props: { connectionId, subject } };

@@ -15,7 +15,7 @@ import ContextMenu from '../base/ContextMenu.vue';
 import NodeName from '../base/NodeName.vue';
 import type { MenuItem } from '../base/menu-item.ts';
 import { useCommand } from '../base/use-command.ts';
-import { VIEWS } from '../../base/views.ts';
+import { getView } from '../../base/views.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -32,7 +32,7 @@ const active = computed(() => workbench.activeTab(connectionId));
 function called(path: string): string {
   if (!isView(path)) return visible(path);
   const { name, subject } = viewOfTab(path);
-  return subject === '' ? t(`view.${name}.name`) : visible(VIEWS[name].each?.title(connectionId, subject) ?? subject);
+  return subject === '' ? t(getView(name).title) : visible(getView(name).each?.title(connectionId, subject) ?? subject);
 }
 
 const paths = computed(() => tabs.value.map(({ path }) => path).filter((path) => !isView(path)));
@@ -132,7 +132,7 @@ useCommand(
         @auxclick="onMiddle($event, tab.path)"
         @contextmenu="menuPath = tab.path"
       >
-        <component :is="VIEWS[viewOfTab(tab.path).name].icon" v-if="isView(tab.path)" :size="14" aria-hidden="true" />
+        <component :is="getView(viewOfTab(tab.path).name).icon" v-if="isView(tab.path)" :size="14" aria-hidden="true" />
         <span v-if="isView(tab.path)" class="name truncate">{{ title(tab) }}</span>
         <NodeName v-else class="name" :name="title(tab)" />
         <span v-if="tab.dirty" class="sr-only">{{ t('workbench.unsaved') }}</span>

@@ -18,9 +18,7 @@ const commands = useCommandsStore();
 const connections = useConnectionsStore();
 
 const views = computed(() => viewsOf(connections.byId.get(connectionId), 'panel'));
-const tabs = computed(() =>
-  views.value.map(({ name, icon }) => ({ value: name, label: t(`view.${name}.name`), icon })),
-);
+const tabs = computed(() => views.value.map(({ name, title, icon }) => ({ value: name, label: t(title), icon })));
 const desk = computed(() => workbench.desk(connectionId));
 /** What was left open may have no place here any more. */
 const shown = computed(() => views.value.find(({ name }) => name === desk.value?.panel)?.name ?? views.value[0]?.name);

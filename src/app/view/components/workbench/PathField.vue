@@ -13,9 +13,9 @@ import { tidyPath } from '../../base/path-completion.ts';
 import { usePathProblem } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { usePathsStore } from '../../stores/paths.ts';
-import { useSearchStore } from '../../../../features/search/view/store.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Spinner from '../base/Spinner.vue';
+import { nameSearches } from './extension-points.ts';
 import { useCompletion } from './use-completion.ts';
 
 const BY_NAME_MAX = 10;
@@ -88,12 +88,11 @@ function search(): void {
   const words = typed.value.trim().split(/\s+/);
   input.value?.blur();
   emit('search');
-  useSearchStore().showSearch(
+  nameSearches.items[0]?.(
     connectionId,
     words
       .map((word, at) => `${at < words.length - 1 || word.includes('/') ? 'path' : 'name'} ${asToken(word)}`)
       .join(' '),
-    'run',
   );
 }
 

@@ -9,13 +9,13 @@ import { useText } from '../../i18n/use-text.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
 import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
 import { useHealthStore } from '../../stores/status-store.ts';
-import { useLocalEnsemblesStore } from '../../../../features/local-ensemble/view/store.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Banner from '../base/Banner.vue';
 import Button from '../base/Button.vue';
 import { useCommand } from '../base/use-command.ts';
 import { useHealthText } from '../status/use-health-text.ts';
+import { serverManagers } from './extension-points.ts';
 import { areBehind } from './left-behind.ts';
 import { useEndSession } from './use-end-session.ts';
 
@@ -29,15 +29,13 @@ const { t, cause, count } = useText();
 const { time } = useFormat();
 const connections = useConnectionsStore();
 const profiles = useProfilesStore();
-const labs = useLocalEnsemblesStore();
 const toasts = useToastsStore();
 const ensembles = useHealthStore();
 const cluster = useClusterStore();
 const { line } = useHealthText();
 const endSession = useEndSession();
 /** Servers of this app: it knows why they do not answer. */
-const lab = computed(() => labs.labs.find(({ profileId }) => profileId === connection.profileId));
-const notServing = computed(() => (lab.value === undefined || lab.value.state === 'running' ? null : lab.value.state));
+const managed = computed(() => serverManagers.items.flatMap((findServers) => findServers(connection) ?? []).at(0));
 const behind = computed(() => areBehind(connection, cluster.of(connection.connectionId).status?.servers ?? []));
 const busy = ref<boolean>(false);
 
@@ -93,7 +91,7 @@ const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: st
         icon: Unplug,
         tone: 'warning',
         title: t(wasThere ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
-        text: notServing.value === null ? said : t(`localEnsemble.banner.${notServing.value}`),
+        text: managed.value?.downReason ?? said,
       };
     }
     case 'expired':
@@ -145,7 +143,7 @@ const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: st
 /** What lies behind a refused connection: the ensemble as a whole. Of servers that run here, the text says it already. */
 const ensemble = computed(() => {
   const view =
-    connection.state === 'connecting' && !connection.needsPerson && lab.value === undefined
+    connection.state === 'connecting' && !connection.needsPerson && managed.value === undefined
       ? ensembles.of(connection.connectionId)
       : null;
   return view?.health.tone === 'bad' ? line(view) : null;
@@ -163,16 +161,6 @@ async function makeChroot(): Promise<void> {
     toasts.fail(t('workbench.chrootFailed', { chroot: visible(connection.chroot) }), thrown, connection.connectionId);
   } finally {
     busy.value = false;
-  }
-}
-
-/** Why it failed is said on the start page as well, which is not on screen. */
-async function startServers(): Promise<void> {
-  if (lab.value === undefined) return;
-  try {
-    await labs.run(lab.value.labId);
-  } catch (thrown) {
-    toasts.fail(t('localEnsemble.startFailed'), thrown);
   }
 }
 
@@ -214,13 +202,13 @@ useCommand(
         >{{ t('command.editConnection') }}</Button
       >
       <Button
-        v-if="!ended && connection.state === 'connecting' && notServing !== null"
+        v-if="!ended && connection.state === 'connecting' && managed?.downReason"
         size="small"
         variant="primary"
-        :busy="notServing === 'starting'"
-        @click="startServers"
+        :busy="managed.isStarting"
+        @click="managed.start"
       >
-        {{ t('localEnsemble.bannerStart') }}
+        {{ managed.startLabel }}
       </Button>
       <Button
         v-if="chrootMissing && !connection.readOnly"

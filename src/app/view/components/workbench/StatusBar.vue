@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Always in sight: the session, and where it is connected or since when it is not; whether the ensemble can take writes; what all that has cost. */
-import { Lock, LockOpen, Microscope, PanelBottom } from '@lucide/vue';
+import { Lock, LockOpen, PanelBottom } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { formatId } from '../../../../core/model/zxid.ts';
@@ -11,13 +11,12 @@ import { useCommandsStore } from '../../stores/commands.ts';
 import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
 import { useHealthStore } from '../../stores/status-store.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Spinner from '../base/Spinner.vue';
 import Tooltip from '../base/Tooltip.vue';
 import { useCopy } from '../base/use-copy.ts';
 import AllowWrites from '../connection/AllowWrites.vue';
 import HealthLine from '../status/HealthLine.vue';
-import { labOf } from '../../../../features/lab/view/lab-of.ts';
+import { statusWarnings } from './extension-points.ts';
 import RunningJobs from './RunningJobs.vue';
 
 const { connection } = defineProps<{ connection: ConnectionState; panelOpen: boolean }>();
@@ -43,6 +42,7 @@ const since = computed(() => {
 });
 // Nobody can tell how it is before we are let in: why not stands in the banner.
 const ensemble = computed(() => (connection.needsPerson ? null : ensembles.of(connection.connectionId)));
+const warnings = computed(() => statusWarnings.items.flatMap((findWarning) => findWarning(connection) ?? []));
 const traffic = computed(() => {
   const { bytesIn, bytesOut } = connection.totals;
   return [
@@ -92,13 +92,14 @@ async function endWrites(): Promise<void> {
       }}
     </button>
     <button
-      v-if="labOf(connection)?.onStage"
+      v-for="{ icon, label, tooltip, run } in warnings"
+      :key="label"
       type="button"
       class="read-only lifted"
-      :title="t('lab.isOpenAbout')"
-      @click="useWorkbenchStore().openView(connection.connectionId, 'lab')"
+      :title="tooltip"
+      @click="run"
     >
-      <Microscope :size="11" aria-hidden="true" />{{ t('lab.isOpen') }}
+      <component :is="icon" :size="11" aria-hidden="true" />{{ label }}
     </button>
     <span class="gap" />
     <RunningJobs />

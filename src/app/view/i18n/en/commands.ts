@@ -1,6 +1,6 @@
 /** Names of commands, as the palette and menus show them. */
 
-import type { OwnCommandId } from '../../base/commands.ts';
+import type { OwnCommandId } from '../../base/app-commands.ts';
 
 export const command = {
   showMenu: 'Open the menu',
@@ -65,4 +65,4 @@ export const command = {
   showLogs: 'Show the log file',
   copyDetails: 'Copy details for a report',
   settings: 'Settings…',
-} satisfies Record<OwnCommandId, string>;
+} satisfies Record<OwnCommandId, string> & Record<string, string>;

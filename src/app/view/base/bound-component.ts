@@ -1,0 +1,17 @@
+/** Pairs a component with type-checked props, for `<component :is="bound.component" v-bind="bound.props" />`. */
+
+import type { Component } from 'vue';
+
+export interface BoundComponent {
+  readonly component: Component;
+  readonly props: object;
+}
+
+type PropsOf<Candidate> = Candidate extends new () => { $props: infer Props extends object } ? Props : object;
+
+export function withProps<Candidate extends Component>(
+  component: Candidate,
+  props: PropsOf<Candidate>,
+): BoundComponent {
+  return { component, props };
+}

@@ -1,0 +1,29 @@
+/** Lets a feature add its own list, such as the local ensembles, to the start page. */
+
+import type { Component, ComputedRef } from 'vue';
+import type { BoundComponent } from '../../base/bound-component.ts';
+import { defineExtensionPoint } from '../../base/extension-point.ts';
+import type { MessageKey } from '../../i18n/i18n.ts';
+
+export interface StartSection {
+  /** The section beside the saved connections. */
+  readonly content: BoundComponent;
+  /** While every section is empty and no connection is saved, the page shows only the welcome buttons. */
+  readonly isEmpty: boolean;
+  /** The section's welcome buttons, which come before the app's own. */
+  readonly welcomeActions: readonly WelcomeAction[];
+  /** Replaces the text that says that no connection is saved. */
+  readonly noConnectionsText: MessageKey | undefined;
+  /** Shown in place of the empty list of connections while something is starting. */
+  readonly progress: BoundComponent | undefined;
+}
+
+export interface WelcomeAction {
+  readonly icon: Component;
+  readonly label: MessageKey;
+  readonly isPrimary?: boolean;
+  readonly run: () => void;
+}
+
+/** The start page calls each composable once, during its setup, so a composable may call `useCommand`. */
+export const startSections = defineExtensionPoint<() => ComputedRef<StartSection>>();

@@ -1,0 +1,45 @@
+/** Registers the app's own views. */
+
+import { Activity, Gauge, Network, ScrollText } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { hasServers, isDataDir, registerView } from './base/views.ts';
+
+registerView('overview', {
+  title: 'view.overview.name',
+  commandTitle: 'view.overview.show',
+  order: 10,
+  icon: Gauge,
+  place: 'tab',
+  when: (state) => hasServers(state) || isDataDir(state),
+  component: defineAsyncComponent(() => import('./components/workbench/HomeView.vue')),
+});
+
+registerView('feed', {
+  title: 'view.feed.name',
+  commandTitle: 'view.feed.show',
+  order: 130,
+  icon: Activity,
+  place: 'panel',
+  when: hasServers,
+  component: defineAsyncComponent(() => import('./components/panels/FeedPanel.vue')),
+});
+
+registerView('cluster', {
+  title: 'view.cluster.name',
+  commandTitle: 'view.cluster.show',
+  order: 140,
+  icon: Network,
+  place: 'panel',
+  when: hasServers,
+  component: defineAsyncComponent(() => import('./components/panels/ClusterPanel.vue')),
+});
+
+registerView('requests', {
+  title: 'view.requests.name',
+  commandTitle: 'view.requests.show',
+  order: 150,
+  icon: ScrollText,
+  place: 'panel',
+  when: hasServers,
+  component: defineAsyncComponent(() => import('./components/panels/RequestsPanel.vue')),
+});

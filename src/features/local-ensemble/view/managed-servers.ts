@@ -1,0 +1,28 @@
+/** Tells the session banner about a connection's local servers. */
+
+import type { ConnectionState } from '../../../app/contract/connections.ts';
+import type { ManagedServers } from '../../../app/view/components/workbench/extension-points.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import { useLocalEnsemblesStore } from './store.ts';
+
+/** Why it failed is said on the start page as well, which is not on screen. */
+async function startServers(labId: string): Promise<void> {
+  try {
+    await useLocalEnsemblesStore().run(labId);
+  } catch (thrown) {
+    useToastsStore().fail(useText().t('localEnsemble.startFailed'), thrown);
+  }
+}
+
+export function findManagedServers(connection: ConnectionState): ManagedServers | undefined {
+  const { t } = useText();
+  const lab = useLocalEnsemblesStore().labs.find(({ profileId }) => profileId === connection.profileId);
+  if (lab === undefined) return undefined;
+  return {
+    downReason: lab.state === 'running' ? null : t(`localEnsemble.banner.${lab.state}`),
+    isStarting: lab.state === 'starting',
+    startLabel: t('localEnsemble.bannerStart'),
+    start: () => void startServers(lab.labId),
+  };
+}

@@ -1,0 +1,77 @@
+/** The local ensembles on the start page, and the commands that create one. */
+
+import { Play, SlidersHorizontal, Waypoints } from '@lucide/vue';
+import { computed, ref, type ComputedRef } from 'vue';
+import { withProps } from '../../../app/view/base/bound-component.ts';
+import { useCommand } from '../../../app/view/components/base/use-command.ts';
+import type { StartSection } from '../../../app/view/components/start/extension-points.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useAppStore } from '../../../app/view/stores/app.ts';
+import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import LocalEnsembleSection from './LocalEnsembleSection.vue';
+import StartingSteps from './StartingSteps.vue';
+import { DEFAULT_OPTIONS, useLocalEnsemblesStore } from './store.ts';
+
+interface SectionInstance {
+  ask(servers: number): void;
+}
+
+export function useStartSection(): ComputedRef<StartSection> {
+  const { t } = useText();
+  const app = useAppStore();
+  const lab = useLocalEnsemblesStore();
+  const toasts = useToastsStore();
+  const workbench = useWorkbenchStore();
+  let labSection: SectionInstance | null = null;
+  const setLabSection = (instance: unknown): void => {
+    labSection = instance as SectionInstance | null;
+  };
+  /** From the page with nothing on it, whose place the list of servers takes. */
+  const asksOptions = ref<boolean>(false);
+  /** Those that the window begins with count until they are open. */
+  const starting = computed(() =>
+    lab.labs.find(
+      ({ state, profileId }) => state === 'starting' || (app.beginning && profileId === app.info?.startProfileId),
+    ),
+  );
+
+  /** One click makes the first one; for another, somebody has to mean it. */
+  async function startLocal(servers: 1 | 3): Promise<void> {
+    if (lab.creating !== null) return;
+    if (lab.labs.length > 0) return labSection?.ask(servers);
+    try {
+      const made = await lab.create({ ...DEFAULT_OPTIONS, servers });
+      await workbench.openProfile(made.profileId);
+    } catch (thrown) {
+      toasts.fail(t('localEnsemble.createFailed'), thrown);
+    }
+  }
+
+  useCommand(
+    'startLocalEnsemble',
+    () => void startLocal(3),
+    () => lab.creating === null,
+  );
+  useCommand(
+    'startLocalServer',
+    () => void startLocal(1),
+    () => lab.creating === null,
+  );
+
+  return computed(() => ({
+    content: withProps(LocalEnsembleSection, {
+      ref: setLabSection,
+      asksAtOnce: asksOptions.value,
+      onCreate: (servers: 1 | 3) => void startLocal(servers),
+    }),
+    isEmpty: lab.labs.length === 0 && lab.creating === null && !asksOptions.value,
+    welcomeActions: [
+      { icon: Waypoints, label: 'localEnsemble.startEnsemble', isPrimary: true, run: () => void startLocal(3) },
+      { icon: Play, label: 'localEnsemble.startServer', run: () => void startLocal(1) },
+      { icon: SlidersHorizontal, label: 'localEnsemble.withOptions', run: () => (asksOptions.value = true) },
+    ],
+    noConnectionsText: lab.labs.length === 0 ? undefined : 'start.emptyTextLocal',
+    progress: starting.value && withProps(StartingSteps, { lab: starting.value }),
+  }));
+}
