@@ -9,7 +9,7 @@ import ErrorNote from '../components/base/ErrorNote.vue';
 import { useCopy } from '../components/base/use-copy.ts';
 import Waiting from '../components/base/Waiting.vue';
 import SecretPlace from '../components/passwords/SecretPlace.vue';
-import { startSections } from '../components/start/extension-points.ts';
+import { startSections } from '../components/start/extensions.ts';
 import { groupProfiles } from '../components/start/profile-groups.ts';
 import ProfileTable from '../components/start/ProfileTable.vue';
 import FilterField from '../components/patterns/FilterField.vue';

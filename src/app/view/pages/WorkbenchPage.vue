@@ -10,7 +10,7 @@ import FileBanner from '../components/files/FileBanner.vue';
 import FileStatus from '../components/files/FileStatus.vue';
 import { useUnknownNamesNote } from '../components/panels/use-ensemble-news.ts';
 import TreePane from '../components/tree/TreePane.vue';
-import { sourceBars } from '../components/workbench/extension-points.ts';
+import { sourceBars } from '../components/workbench/extensions.ts';
 import NodeArea from '../components/workbench/NodeArea.vue';
 import PanelArea from '../components/workbench/PanelArea.vue';
 import PathBar from '../components/workbench/PathBar.vue';

@@ -6,7 +6,7 @@ import { withProps } from '../../../app/view/base/bound-component.ts';
 import { isDataDir, registerView } from '../../../app/view/base/views.ts';
 import { nodeTabs } from '../../../app/view/components/node/extensions.ts';
 import { treeDecorators } from '../../../app/view/components/tree/decorations.ts';
-import { homePages, sourceBars } from '../../../app/view/components/workbench/extension-points.ts';
+import { homePages, sourceBars } from '../../../app/view/components/workbench/extensions.ts';
 import { fileOpenedListeners } from '../../../app/view/stores/source-events.ts';
 import { useSinceThenDecorations } from './since-then.ts';
 import { useDataDirStore } from './store.ts';

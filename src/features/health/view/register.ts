@@ -4,7 +4,7 @@ import { ChartLine } from '@lucide/vue';
 import { computed, defineAsyncComponent } from 'vue';
 import { startHooks } from '../../../app/view/base/start-hooks.ts';
 import { hasServers, registerView } from '../../../app/view/base/views.ts';
-import { viewBadges } from '../../../app/view/components/workbench/extension-points.ts';
+import { viewBadges } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { alarmSources } from '../../../app/view/stores/status-store.ts';
 import { listStatusAlarms } from './active-alarms.ts';

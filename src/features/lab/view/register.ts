@@ -3,7 +3,7 @@
 import { Microscope } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
-import { statusWarnings } from '../../../app/view/components/workbench/extension-points.ts';
+import { statusWarnings } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import { labOf } from './lab-of.ts';

@@ -5,7 +5,7 @@ import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
 import { nodeBannerSlot, secretDetectors } from '../../../app/view/components/node/extensions.ts';
 import { treeDecorators } from '../../../app/view/components/tree/decorations.ts';
-import { viewListRows } from '../../../app/view/components/workbench/extension-points.ts';
+import { viewListRows } from '../../../app/view/components/workbench/extensions.ts';
 import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
 import NodeMeaning from './NodeMeaning.vue';
 import { placeOf, useLensesStore } from './store.ts';

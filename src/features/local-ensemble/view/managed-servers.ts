@@ -1,7 +1,7 @@
 /** Tells the session banner about a connection's local servers. */
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
-import type { ManagedServers } from '../../../app/view/components/workbench/extension-points.ts';
+import type { ManagedServers } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useLocalEnsemblesStore } from './store.ts';

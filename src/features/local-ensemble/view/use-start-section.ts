@@ -4,7 +4,7 @@ import { Play, SlidersHorizontal, Waypoints } from '@lucide/vue';
 import { computed, ref, type ComputedRef } from 'vue';
 import { withProps } from '../../../app/view/base/bound-component.ts';
 import { useCommand } from '../../../app/view/components/base/use-command.ts';
-import type { StartSection } from '../../../app/view/components/start/extension-points.ts';
+import type { StartSection } from '../../../app/view/components/start/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';

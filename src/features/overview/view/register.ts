@@ -2,7 +2,7 @@
 
 import { defineAsyncComponent } from 'vue';
 import { withProps } from '../../../app/view/base/bound-component.ts';
-import { homePages, viewBadges } from '../../../app/view/components/workbench/extension-points.ts';
+import { homePages, viewBadges } from '../../../app/view/components/workbench/extensions.ts';
 import { treeSettledListeners } from '../../../app/view/stores/source-events.ts';
 import { configurationPathSources } from '../../configuration/view/extensions.ts';
 import { useOverviewStore } from './store.ts';

@@ -3,7 +3,7 @@
 import { computed, watch, type ComputedRef } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import { HOME_VIEW } from '../../../app/view/base/views.ts';
-import type { ViewBadges } from '../../../app/view/components/workbench/extension-points.ts';
+import type { ViewBadges } from '../../../app/view/components/workbench/extensions.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useClusterStore } from '../../../app/view/stores/cluster.ts';

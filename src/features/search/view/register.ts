@@ -5,7 +5,7 @@ import { defineAsyncComponent } from 'vue';
 import { onNode } from '../../../app/view/base/app-commands.ts';
 import { registerNodeCommand } from '../../../app/view/base/commands.ts';
 import { registerView } from '../../../app/view/base/views.ts';
-import { nameSearches } from '../../../app/view/components/workbench/extension-points.ts';
+import { nameSearches } from '../../../app/view/components/workbench/extensions.ts';
 import { knownPathSources } from '../../../app/view/stores/paths.ts';
 import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
 import { asToken } from '../../../core/filter/tokens.ts';

@@ -2,7 +2,7 @@
 /** The overview: of an ensemble, or of a data directory. */
 import { computed } from 'vue';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { homePages } from './extension-points.ts';
+import { homePages } from './extensions.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const connections = useConnectionsStore();

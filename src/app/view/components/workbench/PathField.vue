@@ -15,7 +15,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { usePathsStore } from '../../stores/paths.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Spinner from '../base/Spinner.vue';
-import { nameSearches } from './extension-points.ts';
+import { nameSearches } from './extensions.ts';
 import { useCompletion } from './use-completion.ts';
 
 const BY_NAME_MAX = 10;

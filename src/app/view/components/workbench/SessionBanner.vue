@@ -15,7 +15,7 @@ import Banner from '../base/Banner.vue';
 import Button from '../base/Button.vue';
 import { useCommand } from '../base/use-command.ts';
 import { useHealthText } from '../status/use-health-text.ts';
-import { serverManagers } from './extension-points.ts';
+import { serverManagers } from './extensions.ts';
 import { areBehind } from './left-behind.ts';
 import { useEndSession } from './use-end-session.ts';
 

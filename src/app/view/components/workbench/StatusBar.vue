@@ -16,7 +16,7 @@ import Tooltip from '../base/Tooltip.vue';
 import { useCopy } from '../base/use-copy.ts';
 import AllowWrites from '../connection/AllowWrites.vue';
 import HealthLine from '../status/HealthLine.vue';
-import { statusWarnings } from './extension-points.ts';
+import { statusWarnings } from './extensions.ts';
 import RunningJobs from './RunningJobs.vue';
 
 const { connection } = defineProps<{ connection: ConnectionState; panelOpen: boolean }>();

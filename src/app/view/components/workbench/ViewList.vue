@@ -8,7 +8,7 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import { viewBadges, viewListRows, type Count } from './extension-points.ts';
+import { viewBadges, viewListRows, type Count } from './extensions.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const { t } = useText();
