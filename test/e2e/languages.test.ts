@@ -2,8 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { en } from '../../src/app/view/i18n/en/index.ts';
-import { zhCn } from '../../src/app/view/i18n/zh-cn/index.ts';
+import { en, zhCn } from '../support/messages.ts';
 import { describeWith } from '../support/requirements.ts';
 import { isSoak } from '../support/soak.ts';
 import { faintTexts, axeFindings, unseenFocus } from './support/accessible.ts';

@@ -1,7 +1,7 @@
 /** Every screen of the window, and the way to it from the workbench of a local ensemble with the sample tree. */
 
 import type { Page } from 'playwright-core';
-import { en } from '../../src/app/view/i18n/en/index.ts';
+import { en } from '../support/messages.ts';
 import { connect, goTo, part, paste, row, waitForText } from '../e2e/support/workbench.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 
@@ -75,9 +75,9 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
     sessions: [run(view.sessions.show), firstRow],
     locks: [run(view.locks.show), firstRow],
     services: [run(view.services.show), firstRow],
-    register: [press(en.services.register.open)],
+    register: [press(en.coordination.services.register.open)],
     configuration: [run(view.configuration.show), firstRow],
-    space: [run(view.space.show), see(en.space.tables.subtrees)],
+    space: [run(view.space.show), see(en.search.space.tables.subtrees)],
     products: [run(view.products.show), see(en.lenses.own)],
     product: [firstRow, see(en.lenses.whatToDo)],
   },
@@ -158,7 +158,7 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
     open: dialog(command.openFile),
     overview: [
       ...dialog(command.openFile),
-      (visit) => fill(en.transfer.form.file, visit.dataDir)(visit),
+      (visit) => fill(en.jobs.form.file, visit.dataDir)(visit),
       press('Open'),
       see(en.dataDir.health.starts),
     ],
@@ -174,11 +174,11 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
     ],
     health: [run(view.health.show)],
     sessions: [run(view.sessions.show), see(en.sessions.setting.title)],
-    locks: [run(view.locks.show), see(en.locks.title.noneUsual)],
-    services: [run(view.services.show), see(en.services.title.noneUsual)],
+    locks: [run(view.locks.show), see(en.coordination.locks.title.noneUsual)],
+    services: [run(view.services.show), see(en.coordination.services.title.noneUsual)],
     configuration: [run(view.configuration.show)],
     space: [run(view.space.show)],
-    lost: [({ bare }) => bare.servers[0]!.kill(), run(view.overview.show), see(en.health.verdict.singleDown)],
+    lost: [({ bare }) => bare.servers[0]!.kill(), run(view.overview.show), see(en.status.verdict.singleDown)],
     failing: [run(view.products.show), ({ page }) => page.locator('.page .error-note').waitFor()],
   },
   lab: {

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { appFiles } from '../../src/app/node/app-files.ts';
 import { readCommandLine } from '../../src/hosts/cli/command-line.ts';
-import { en } from '../../src/app/view/i18n/en/index.ts';
+import { en } from '../support/messages.ts';
 import { beginningOf, EXPECTED } from '../support/manual/expected.ts';
 import { BLOCKS, commandsOf, PAGES, REPOSITORY, spansOf, tokensOf } from '../support/manual/pages.ts';
 

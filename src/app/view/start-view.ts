@@ -92,8 +92,8 @@ function tellInterrupted(): void {
   if (first === undefined) return;
   const { t, count } = useText();
   const show = (): void => useActivityStore().showJob(first.jobId);
-  useToastsStore().say(count('transfer.job.interrupted', jobs.length), 'info', {
-    label: t('transfer.job.show'),
+  useToastsStore().say(count('jobs.job.interrupted', jobs.length), 'info', {
+    label: t('jobs.job.show'),
     run: show,
   });
 }

@@ -12,9 +12,8 @@ import { RULES } from '../../../src/features/health/core/rules/rules.ts';
 import { nearness, partsOf } from '../../../src/features/search/view/space/space-rows.ts';
 import { directionOf } from '../../../src/app/view/components/patterns/table-rows.ts';
 import { useChosenRows } from '../../../src/app/view/components/patterns/use-chosen-rows.ts';
-import { en } from '../../../src/app/view/i18n/en/index.ts';
 import { useFormat } from '../../../src/app/view/i18n/use-format.ts';
-import { zhCn } from '../../../src/app/view/i18n/zh-cn/index.ts';
+import { en, zhCn } from '../../support/messages.ts';
 import { textsOf } from './message-texts.ts';
 
 const VIEW = join(import.meta.dirname, '../../../src/view');

@@ -9,10 +9,9 @@ import { REASONS } from '../../../src/app/contract/reasons.ts';
 import { ErrorCode, errorText } from '../../../src/core/model/error-code.ts';
 import { socketReason } from '../../../src/platform/network/socket-reason.ts';
 import { causeIn } from '../../../src/app/view/i18n/causes.ts';
-import { en } from '../../../src/app/view/i18n/en/index.ts';
 import { i18n, languageFor } from '../../../src/app/view/i18n/i18n.ts';
 import { zhCauses } from '../../../src/app/view/i18n/zh-cn/causes.ts';
-import { zhCn } from '../../../src/app/view/i18n/zh-cn/index.ts';
+import { en, zhCn } from '../../support/messages.ts';
 import { textsOf } from './message-texts.ts';
 
 const VIEW = join(import.meta.dirname, '../../../src/view');

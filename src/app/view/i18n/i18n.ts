@@ -5,22 +5,21 @@
 
 import { ref } from 'vue';
 import { createI18n } from 'vue-i18n';
-import { en } from './en/index.ts';
+import { catalogs, type Messages } from './messages.ts';
 import type { KeysOf } from './same.ts';
-import { zhCn } from './zh-cn/index.ts';
 
 export const LANGUAGES = ['en', 'zh-CN'] as const;
 export type Language = (typeof LANGUAGES)[number];
 export type LanguageChoice = Language | 'system';
 
 /** Every key of the messages, so that a wrong one does not compile. */
-export type MessageKey = KeysOf<typeof en>;
+export type MessageKey = KeysOf<Messages>;
 
 export const i18n = createI18n({
   legacy: false,
   locale: 'en',
   fallbackLocale: 'en',
-  messages: { en, 'zh-CN': zhCn },
+  messages: catalogs,
   missingWarn: false,
   fallbackWarn: false,
 });

@@ -18,11 +18,11 @@ const transfers = useTransfersStore();
 const tabs = computed(() => [
   {
     value: 'jobs' as const,
-    label: t('transfer.tabs.jobs'),
+    label: t('jobs.tabs.jobs'),
     icon: ListChecks,
     note: transfers.running > 0 ? String(transfers.running) : undefined,
   },
-  { value: 'history' as const, label: t('transfer.tabs.history'), icon: History },
+  { value: 'history' as const, label: t('jobs.tabs.history'), icon: History },
 ]);
 const chosen = computed(() => transfers.list.find(({ jobId }) => jobId === activity.jobId));
 
@@ -33,7 +33,7 @@ watchEffect(() => {
 
 <template>
   <div class="activity">
-    <Tabs v-model="activity.tab" class="tabs" :label="t('transfer.page')" :tabs="tabs">
+    <Tabs v-model="activity.tab" class="tabs" :label="t('jobs.page')" :tabs="tabs">
       <template #jobs>
         <div v-if="transfers.list.length > 0" class="jobs">
           <ul class="list">
@@ -42,9 +42,9 @@ watchEffect(() => {
             </li>
           </ul>
           <JobDetail v-if="chosen" :job="chosen" />
-          <EmptyState v-else :title="t('transfer.job.choose')" />
+          <EmptyState v-else :title="t('jobs.job.choose')" />
         </div>
-        <EmptyState v-else :icon="ListChecks" :title="t('transfer.job.none')" :text="t('transfer.job.noneText')" />
+        <EmptyState v-else :icon="ListChecks" :title="t('jobs.job.none')" :text="t('jobs.job.noneText')" />
       </template>
       <template #history><HistoryView /></template>
     </Tabs>

@@ -6,6 +6,7 @@ import { withProps } from '../../../app/view/base/bound-component.ts';
 import { selectionActions } from '../../../app/view/components/node/use-many-commands.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
+import './messages.ts';
 
 declare module '../../../app/view/stores/dialogs.ts' {
   interface FeatureDialogs {

@@ -4,6 +4,7 @@ import { Scale } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
 import { mayPractise } from '../../playground/view/may-practise.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
   interface Views {

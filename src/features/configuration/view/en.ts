@@ -65,4 +65,13 @@ export const configuration = {
     apply: 'Change {n} value | Change {n} values',
     done: 'Changed {n} value | Changed {n} values',
   },
+  view: {
+    configuration: { name: 'Configuration', show: 'Show the configuration' },
+  },
+  command: {
+    asConfiguration: 'Show the subtree as configuration',
+  },
+  menu: {
+    asConfiguration: 'Show as configuration',
+  },
 };

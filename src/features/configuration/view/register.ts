@@ -9,6 +9,7 @@ import { nodeWatchSlot } from '../../../app/view/components/node/extensions.ts';
 import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
 import { editingViews } from '../../../app/view/stores/unsaved.ts';
 import { useConfigurationStore } from './store.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
   interface Views {

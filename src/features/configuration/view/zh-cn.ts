@@ -68,4 +68,13 @@ export const configuration: Same<typeof en> = {
     apply: '更改 {n} 个值',
     done: '已更改 {n} 个值',
   },
+  view: {
+    configuration: { name: '配置', show: '显示配置' },
+  },
+  command: {
+    asConfiguration: '将子树显示为配置',
+  },
+  menu: {
+    asConfiguration: '显示为配置',
+  },
 };

@@ -8,6 +8,7 @@ export const consolePanel = {
   stop: 'Stop',
   failed: 'The command could not be run',
   dropped: '{n} earlier line is not shown. | {n} earlier lines are not shown.',
-  copy: 'Copy as command',
-  copiedWithFile: 'Copied. The value is long, so the command names a file: save the value under that name.',
+  view: {
+    console: { name: 'Console', show: 'Show the console' },
+  },
 };

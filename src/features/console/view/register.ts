@@ -3,6 +3,7 @@
 import { Terminal } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { hasServers, registerView } from '../../../app/view/base/views.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
   interface Views {

@@ -11,6 +11,7 @@ export const consolePanel: Same<typeof en.consolePanel> = {
   stop: '停止',
   failed: '无法执行该命令',
   dropped: '更早的 {n} 行未显示。',
-  copy: '复制为命令',
-  copiedWithFile: '已复制。值较长，命令中引用了一个文件：请将值保存为该文件名。',
+  view: {
+    console: { name: '控制台', show: '显示控制台' },
+  },
 };

@@ -244,3 +244,13 @@ export const finding = {
   },
   repair: { delete: 'Delete…', open: 'Show' },
 };
+
+export const coordination = {
+  locks,
+  services,
+  finding,
+  view: {
+    locks: { name: 'Locks', show: 'Show who holds locks' },
+    services: { name: 'Services', show: 'Show the services' },
+  },
+};

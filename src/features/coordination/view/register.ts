@@ -6,6 +6,7 @@ import { registerView } from '../../../app/view/base/views.ts';
 import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
 import { recipeToolsSlot } from './extensions.ts';
 import { useCoordinationStore } from './store.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
   interface Views {

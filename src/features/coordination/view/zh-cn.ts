@@ -1,9 +1,9 @@
 /** Locks, elections and services, and what is odd about them. */
 
 import type { Same } from '../../../app/view/i18n/same.ts';
-import type { finding as enFinding, locks as enLocks, services as enServices } from './en.ts';
+import type { coordination as en, finding as enFinding, locks as enLocks, services as enServices } from './en.ts';
 
-export const locks: Same<typeof enLocks> = {
+const locks: Same<typeof enLocks> = {
   title: {
     held: '已持有 {n} 个锁',
     others: '选举、队列和组',
@@ -112,7 +112,7 @@ export const locks: Same<typeof enLocks> = {
   },
 };
 
-export const services: Same<typeof enServices> = {
+const services: Same<typeof enServices> = {
   title: {
     all: '{n} 个服务',
     instances: '{services}，{n} 个实例',
@@ -172,7 +172,7 @@ export const services: Same<typeof enServices> = {
   },
 };
 
-export const finding: Same<typeof enFinding> = {
+const finding: Same<typeof enFinding> = {
   holderGone: {
     title: '{name} 由已断开的客户端持有',
     ends: '没有服务器与 {who} 保持连接。若未重连，其会话将在 {time}后过期。',
@@ -221,4 +221,14 @@ export const finding: Same<typeof enFinding> = {
     text: '两者的节点都自称 leader。它们可能负责不同的分片，也可能其中一个值已过时。',
   },
   repair: { delete: '删除…', open: '显示' },
+};
+
+export const coordination: Same<typeof en> = {
+  locks,
+  services,
+  finding,
+  view: {
+    locks: { name: '锁', show: '显示锁的持有者' },
+    services: { name: '服务', show: '显示服务' },
+  },
 };

@@ -28,11 +28,9 @@ export const dataDir = {
   older: 'Older ones',
   treeBefore: 'Show the tree just before',
   treeAfter: 'Show the tree then',
-  notThere: 'This node is not there at the chosen moment. What you see is from the moment shown before.',
   startLocal: 'Start as a local server',
   startLocalText: 'A copy of the tree at the chosen moment, to try things on',
   notStarted: 'The local server was not started',
-  lookBack: 'Look for it in a server’s files…',
   precision: {
     about: 'Approximate: the files do not confirm this tree. The snapshot may have only parts of some changes.',
     partial: 'No snapshot leads to this moment: the tree has only nodes that the logs name.',
@@ -193,8 +191,9 @@ export const dataDir = {
     restore: `${SUSPECT_LOG_TEXTS.restore} (inferred).`,
   },
   skipped: { title: '{n} file was skipped | {n} files were skipped', reasons: SKIP_REASONS },
-  chooseFolder: 'Folder…',
   lost: 'Something deleted? Open a server’s files…',
-  folderHint: 'Or a folder, by its absolute path, such as /var/lib/zookeeper.',
   showFiles: 'Show the files',
+  view: {
+    changes: { name: 'Changes', show: 'Search the transaction logs' },
+  },
 };

@@ -10,6 +10,7 @@ import { homePages, sourceBars } from '../../../app/view/components/workbench/ex
 import { fileOpenedListeners } from '../../../app/view/stores/source-events.ts';
 import { useSinceThenDecorations } from './since-then.ts';
 import { useDataDirStore } from './store.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
   interface Views {

@@ -18,11 +18,9 @@ export const dataDir: Same<typeof en> = {
   older: '更早',
   treeBefore: '查看此前一刻的树',
   treeAfter: '查看当时的树',
-  notThere: '所选时刻不存在此节点。当前显示的是先前所选时刻的内容。',
   startLocal: '作为本地服务器启动',
   startLocalText: '使用所选时刻的树的副本，可随意试验',
   notStarted: '本地服务器未能启动',
-  lookBack: '在服务器的数据文件中查找…',
   precision: {
     about: '仅为近似：这些文件无法确认这棵树，快照中的某些变更可能不完整。',
     partial: '没有快照可到达此时刻：树中只有日志提到的节点。',
@@ -241,8 +239,9 @@ export const dataDir: Same<typeof en> = {
       unreadable: '已跳过 {name}：无法打开，请检查权限',
     },
   },
-  chooseFolder: '文件夹…',
   lost: '误删了节点？打开服务器的数据文件…',
-  folderHint: '也可以填文件夹的绝对路径，例如 /var/lib/zookeeper。',
   showFiles: '显示文件',
+  view: {
+    changes: { name: '变更', show: '搜索事务日志' },
+  },
 };

@@ -27,7 +27,7 @@ function isOver(alarm: Alarm): boolean {
 const alarms = computed(() => state.alarms.map((alarm) => ({ alarm, ...wordFinding(alarm, servers) })));
 const pending = computed(() => state.pending.filter((alarm) => !isOver(alarm)));
 const unmeasured = computed(() =>
-  state.unmeasured.map((rule) => t(`health.rules.names.${rule as RuleName}`)).join(t('health.between')),
+  state.unmeasured.map((rule) => t(`health.rules.names.${rule as RuleName}`)).join(t('common.between')),
 );
 const when = (atMs: number): { time: string } => ({ time: shortTime(atMs, state.atMs ?? atMs) });
 

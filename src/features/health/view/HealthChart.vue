@@ -158,7 +158,7 @@ const spoken = computed(() =>
       ({ value, note }, index) =>
         `${t(`health.metrics.${(rows.value[index] as ChartRow).metric}.name`)} ${value} ${note}`,
     ),
-  ].join(t('health.between')),
+  ].join(t('common.between')),
 );
 
 function point({ clientX, clientY }: PointerEvent): number {

@@ -173,7 +173,7 @@ const saving = computed(() =>
       <aside v-if="state && connection" class="side" :aria-label="t('health.alarms.title')">
         <header>
           <h3>
-            {{ state.alarms.length > 0 ? count('health.alarms.count', state.alarms.length) : t('health.alarms.title') }}
+            {{ state.alarms.length > 0 ? count('status.alarmCount', state.alarms.length) : t('health.alarms.title') }}
           </h3>
           <button type="button" class="link" @click="editing = true">{{ t('health.rules.open') }}</button>
         </header>

@@ -60,9 +60,7 @@ watch([() => form.webhooks, () => form.commands], () => (tested.value = false));
 const labelOf = (column: 'limit' | 'duration', name: RuleName): string =>
   t('health.rules.of', { column: t(`health.rules.${column}`), rule: t(`health.rules.names.${name}`) });
 const valueProblem = (text: string, unit: Unit): string | undefined =>
-  readValue(text, unit) === null
-    ? t('health.rules.expected', { what: t(`health.problems.${unit}`) })
-    : undefined;
+  readValue(text, unit) === null ? t('health.rules.expected', { what: t(`health.problems.${unit}`) }) : undefined;
 const problemIn = (field: 'paths' | 'webhooks' | 'commands'): string | undefined =>
   reading.value.problems[field] && wordProblem(reading.value.problems[field]);
 
@@ -201,9 +199,7 @@ const files = computed(() => {
         v-model="form.probePath"
         mono
         :label="t('health.rules.probePath')"
-        :problem="
-          reading.badProbePath ? t('health.rules.expected', { what: t('search.expected.path') }) : undefined
-        "
+        :problem="reading.badProbePath ? t('health.rules.expected', { what: t('filter.expected.path') }) : undefined"
       />
     </div>
     <div v-else class="part">

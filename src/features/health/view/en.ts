@@ -59,7 +59,6 @@ export const monitoring = {
   },
   alarms: {
     title: 'Alarms',
-    count: '1 alarm | {n} alarms',
     since: '(first seen {time})',
     none: 'None. The rules are checked while this connection is open.',
     recovered: 'This has recovered. The alarm ends if the problem does not return.',
@@ -151,5 +150,8 @@ export const monitoring = {
     file: 'Rules for zooscope watch',
     prometheus: 'Rules for Prometheus',
     grafana: 'Dashboard for Grafana',
+  },
+  view: {
+    health: { name: 'Health', show: 'Show health and alarms' },
   },
 };

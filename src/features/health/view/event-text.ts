@@ -8,7 +8,7 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 /** @param servers all of the ensemble */
 export function eventText(event: HealthEvent, servers: readonly string[]): string {
   const { t, any } = useText();
-  if (event.kind === 'job') return any(`transfer.kinds.${event.job}`) ?? event.job;
+  if (event.kind === 'job') return any(`jobs.kinds.${event.job}`) ?? event.job;
   if (event.kind === 'majorityLost') return t('health.events.majorityLost') + wordConfidence(event.confidence);
   if ('finding' in event)
     return (

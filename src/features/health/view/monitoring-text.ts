@@ -36,6 +36,6 @@ export function wordConfidence(confidence: Confidence): string {
 export function wordProblem({ line, expected }: RulesProblem): string {
   return t('health.rules.line', {
     line,
-    what: typeof expected === 'string' ? t(`health.problems.${expected}`) : t(`search.expected.${expected.filter}`),
+    what: typeof expected === 'string' ? t(`health.problems.${expected}`) : t(`filter.expected.${expected.filter}`),
   });
 }

@@ -9,6 +9,7 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import { alarmSources } from '../../../app/view/stores/status-store.ts';
 import { listStatusAlarms } from './active-alarms.ts';
 import { useMonitoringStore } from './store.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
   interface Views {
@@ -34,8 +35,6 @@ startHooks.add(() => void useMonitoringStore());
 viewBadges.add((connection) =>
   computed(() => {
     const figure = useMonitoringStore().of(connection().connectionId)?.alarms.length ?? 0;
-    return figure > 0
-      ? { health: { figure, note: useText().count('health.alarms.count', figure), troubled: true } }
-      : {};
+    return figure > 0 ? { health: { figure, note: useText().count('status.alarmCount', figure), troubled: true } } : {};
   }),
 );

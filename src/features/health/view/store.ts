@@ -36,7 +36,7 @@ function announce({ connectionId, desktop, news: { state, alarm } }: EventPayloa
       tag: `${connectionId} ${alarm.key} ${alarm.sinceMs}`,
     }).onclick = show;
   } else if (state === 'firing') {
-    useToastsStore().say(t('health.news', { name: connection.name, text: title }), 'info', {
+    useToastsStore().say(t('status.news', { name: connection.name, text: title }), 'info', {
       label: t('health.alarms.show'),
       run: show,
     });

@@ -135,7 +135,6 @@ export const monitoring: Same<typeof en> = {
   },
   alarms: {
     title: '告警',
-    count: '{n} 个告警',
     since: '（{time} 首次发现）',
     none: '没有。此连接打开期间会持续检查规则。',
     recovered: '已恢复。如果问题不再出现，告警将结束。',
@@ -219,5 +218,8 @@ export const monitoring: Same<typeof en> = {
     file: 'zooscope watch 的规则',
     prometheus: 'Prometheus 规则',
     grafana: 'Grafana 仪表盘',
+  },
+  view: {
+    health: { name: '健康', show: '显示健康状况和告警' },
   },
 };

@@ -91,7 +91,7 @@ function clientsOf({ id, sessions }: StageServer): string {
   const named = state.clients.filter(({ server }) => server === id).map(({ name }) => name);
   return [...named, sessions.includes(session) && t('lab.you'), n > 0 && t('lab.unnamed', { n })]
     .filter(Boolean)
-    .join(t('health.list'));
+    .join(t('common.list'));
 }
 
 function itemsOf({ id }: StageServer): MenuItem[] {

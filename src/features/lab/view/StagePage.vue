@@ -59,7 +59,7 @@ const waiting = computed(() =>
   shown.state?.clients
     .filter(({ waits }) => waits)
     .map(({ name }) => name)
-    .join(t('health.list')),
+    .join(t('common.list')),
 );
 const deserted = computed(
   () => shown.state !== null && leader.value !== null && !reachesQuorum(shown.state, leader.value),
@@ -83,7 +83,7 @@ const title = computed(() => {
   if (state === null || id === null) return t('lab.nobody');
   if (!reachesQuorum(state, id)) return t('lab.leadsNobody', { id });
   const apart = state.servers.filter((server) => isCutOff(state, server.id)).map((server) => server.id);
-  if (apart.length > 0) return t('lab.leadsWithout', { id, apart: apart.join(t('health.list')) });
+  if (apart.length > 0) return t('lab.leadsWithout', { id, apart: apart.join(t('common.list')) });
   const n = servers.value.filter(({ role }) => role !== 'looking').length;
   return t('lab.leads', { id, n, all: servers.value.length });
 });
@@ -95,9 +95,7 @@ const progress = computed(() => {
 });
 /** One line, whatever happens: the switches below must not move under the pointer. */
 const notes = computed(() => {
-  const trouble = obstacle.value
-    ? t(`lab.${obstacle.value}`)
-    : deserted.value && !guided.value && t('lab.electSoon');
+  const trouble = obstacle.value ? t(`lab.${obstacle.value}`) : deserted.value && !guided.value && t('lab.electSoon');
   const news = [
     progress.value,
     trouble,

@@ -132,4 +132,7 @@ export const stage = {
     sequential: 'Sequential: a node to whose name the leader adds a growing number.',
     observer: 'Observer: a server with all the data and no vote.',
   },
+  view: {
+    lab: { name: 'Lab', show: 'Show the lab: learn by walkthroughs' },
+  },
 };

@@ -7,6 +7,7 @@ import { statusWarnings } from '../../../app/view/components/workbench/extension
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import { labOf } from './lab-of.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
   interface Views {

@@ -129,4 +129,7 @@ export const stage: Same<typeof en> = {
     sequential: '顺序节点：名称后由 leader 加上递增序号的节点。',
     observer: 'observer：拥有全部数据但没有投票权的服务器。',
   },
+  view: {
+    lab: { name: '实验室', show: '显示实验室：通过导览学习' },
+  },
 };

@@ -100,10 +100,10 @@ watch(
       <span v-if="reading.running">{{ count('lenses.reading', reading.requests) }}</span>
       <span v-if="isUp">
         <button type="button" class="link" @click="reading.running ? reading.running.abort() : read()">
-          {{ t(reading.running ? 'walk.stop' : 'common.readAgain') }}
+          {{ t(reading.running ? 'search.walk.stop' : 'common.readAgain') }}
         </button>
       </span>
-      <span v-else-if="!report">{{ t('overview.unread') }}</span>
+      <span v-else-if="!report">{{ t('lenses.unread') }}</span>
     </template>
 
     <EmptyState

@@ -54,7 +54,7 @@ onMounted(() => void lenses.find(connectionId));
     :title="found.search ? count('lenses.recognised', found.products.length) : t('view.products.name')"
     :waiting="!found.search && found.busy"
     :failure="found.failure"
-    :failed="t('overview.livesFailed')"
+    :failed="t('lenses.livesFailed')"
     :refresh="() => lenses.find(connectionId)"
   >
     <template #tools><CheckAll :connection-id="connectionId" /></template>
@@ -93,7 +93,7 @@ onMounted(() => void lenses.find(connectionId));
     <template v-if="own">
       <h3 class="part-title">{{ t('lenses.own') }}</h3>
       <p class="selectable">{{ t('lenses.ownText', { path: own.folder }) }}</p>
-      <p v-if="own.names.length > 0">{{ t('lenses.loaded', { names: own.names.join(t('health.list')) }) }}</p>
+      <p v-if="own.names.length > 0">{{ t('lenses.loaded', { names: own.names.join(t('common.list')) }) }}</p>
       <ul>
         <FindingRow
           v-for="each in own.problems"

@@ -52,4 +52,9 @@ export const lens = {
   loaded: 'Loaded: {names}',
   notLoaded: '{path} is not loaded',
   copy: { leader: 'leader', inSync: 'in sync', behind: 'behind', gone: 'gone', unknown: 'not known' },
+  livesFailed: 'What lives here could not be read',
+  unread: 'It is read once the connection stands.',
+  view: {
+    products: { name: 'Products', show: 'Show the products: Kafka, ClickHouse, Solr…' },
+  },
 };

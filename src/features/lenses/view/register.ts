@@ -11,6 +11,7 @@ import NodeMeaning from './NodeMeaning.vue';
 import { placeOf, useLensesStore } from './store.ts';
 import { useProductRows } from './use-product-rows.ts';
 import { useTroubleDecorations } from './use-trouble-decorations.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
   interface Views {

@@ -55,4 +55,9 @@ export const lens: Same<typeof en.lens> = {
   loaded: '已加载：{names}',
   notLoaded: '{path} 未能加载',
   copy: { leader: '主副本', inSync: '同步', behind: '落后', gone: '离线', unknown: '未知' },
+  livesFailed: '无法读取这里有什么',
+  unread: '连接建立后读取。',
+  view: {
+    products: { name: '产品', show: '显示产品：Kafka、ClickHouse、Solr…' },
+  },
 };

@@ -144,4 +144,8 @@ export const lab = {
   },
   bannerStart: 'Start the servers',
   openFailed: 'The connection could not be opened',
+  command: {
+    startLocalEnsemble: 'Start a local ensemble',
+    startLocalServer: 'Start a local server',
+  },
 };

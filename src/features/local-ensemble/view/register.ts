@@ -13,6 +13,7 @@ import ServerFilesDialog from './ServerFilesDialog.vue';
 import { useLocalEnsemblesStore } from './store.ts';
 import { useServerControls } from './use-server-controls.ts';
 import { useStartSection } from './use-start-section.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/commands.ts' {
   interface FeatureCommands {

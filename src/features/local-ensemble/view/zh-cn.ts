@@ -142,4 +142,8 @@ export const lab: Same<typeof en> = {
   },
   bannerStart: '启动服务器',
   openFailed: '连接未能打开',
+  command: {
+    startLocalEnsemble: '启动本地集群',
+    startLocalServer: '启动本地服务器',
+  },
 };

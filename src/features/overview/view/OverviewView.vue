@@ -167,9 +167,7 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
         @click="copy(profile.connectString)"
         >{{ t('start.copyConnectString') }}</Button
       >
-      <Button v-if="hasLab" size="small" @click="workbench.openView(connectionId, 'lab')">{{
-        t('lab.learn')
-      }}</Button>
+      <Button v-if="hasLab" size="small" @click="workbench.openView(connectionId, 'lab')">{{ t('lab.learn') }}</Button>
     </template>
     <template #about>
       <span v-if="profile?.labId">{{ t('overview.ownServers') }}</span>
@@ -198,7 +196,7 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
             v-if="facts.failure && !facts.inhabitants"
             compact
             :failure="facts.failure"
-            :title="t('overview.livesFailed')"
+            :title="t('lenses.livesFailed')"
           />
           <ul v-else-if="products.length + inhabitants.length > 0">
             <OverviewLine
@@ -219,7 +217,7 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
             {{
               t(
                 !facts.inhabitants
-                  ? 'overview.unread'
+                  ? 'lenses.unread'
                   : facts.unreadable?.length
                     ? 'overview.livesLocked'
                     : 'overview.livesNothing',

@@ -32,7 +32,9 @@ const leads = computed(() => answers.value && server.role === 'leader');
 
 const role = computed(() => {
   if (!answers.value)
-    return state.value === 'running' ? t(`health.state.${serverState.value}`) : t(`localEnsemble.endedHere.${state.value}`);
+    return state.value === 'running'
+      ? t(`status.state.${serverState.value}`)
+      : t(`localEnsemble.endedHere.${state.value}`);
   return server.role === null ? '' : t(`panels.clusterPanel.roles.${server.role}`);
 });
 const here = computed(() =>

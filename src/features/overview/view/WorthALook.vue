@@ -93,7 +93,7 @@ const doubtOf = usePasswordDoubt();
       <FindingRow
         v-if="unreadable.length > 0"
         tone="risky"
-        :title="t('overview.unreadable', { paths: unreadable.slice(0, 3).map(visible).join(t('health.list')) })"
+        :title="t('overview.unreadable', { paths: unreadable.slice(0, 3).map(visible).join(t('common.list')) })"
         :text="doubtOf(connectionId) || t('overview.unreadableText')"
         :repair="t('common.openNode')"
         @repair="workbench.openNode(connectionId, unreadable[0] ?? '/')"

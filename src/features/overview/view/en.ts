@@ -1,7 +1,6 @@
 /** The overview of a connection, and the list of its views. */
 
 export const overview = {
-  views: 'Views',
   asking: 'Asking the servers',
   facts: {
     nodes: '{n} node | {n} nodes',
@@ -18,8 +17,6 @@ export const overview = {
   livesLocked: 'Nothing that Zooscope knows by name, in what this session may read.',
   livesNothing: 'Nothing that Zooscope knows by name. The tree has everything.',
   usualPathsOnly: 'This list covers only the usual paths, such as /locks. Locks and Services may show more.',
-  livesFailed: 'What lives here could not be read',
-  unread: 'It is read once the connection stands.',
   changes: 'Recent changes',
   changesNothing: 'None seen yet. Changes to open and watched nodes appear here. Products are not watched.',
   odd: 'Worth a look',

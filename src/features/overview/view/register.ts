@@ -7,6 +7,7 @@ import { treeSettledListeners } from '../../../app/view/stores/source-events.ts'
 import { configurationPathSources } from '../../configuration/view/extensions.ts';
 import { useOverviewStore } from './store.ts';
 import { useViewBadges } from './use-view-badges.ts';
+import './messages.ts';
 
 treeSettledListeners.add((connectionId) => void useOverviewStore().refresh(connectionId));
 configurationPathSources.add((connectionId) => {

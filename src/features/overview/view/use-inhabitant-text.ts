@@ -10,7 +10,7 @@ export interface InhabitantText {
 
 export function useInhabitantText(): InhabitantText {
   const { t, count } = useText();
-  const list = (parts: readonly string[]): string => parts.join(t('health.list'));
+  const list = (parts: readonly string[]): string => parts.join(t('common.list'));
 
   function locks({ locks: shown, held }: Extract<Inhabitant, { kind: 'locks' }>): string {
     if (shown.length === 0) return t(held === null ? 'overview.is.manyLocks' : 'overview.is.noLocks');
@@ -18,7 +18,7 @@ export function useInhabitantText(): InhabitantText {
       count(name === '' ? 'overview.is.lockOwn' : 'overview.is.lock', waiting, { name, holder: holder.who }),
     );
     const more = (held ?? 0) - shown.length;
-    return [...texts, ...(more > 0 ? [count('overview.is.moreLocks', more)] : [])].join(t('health.between'));
+    return [...texts, ...(more > 0 ? [count('overview.is.moreLocks', more)] : [])].join(t('common.between'));
   }
 
   return {

@@ -43,7 +43,7 @@ export function useViewBadges(connection: () => ConnectionState): ComputedRef<Vi
     const locks = [
       count('overview.count.held', held),
       ...(waiting > 0 ? [count('overview.count.waiting', waiting)] : []),
-    ].join(t('health.list'));
+    ].join(t('common.list'));
     return {
       ...(clients > 0 && { sessions: { figure: clients, note: count('overview.facts.sessions', clients) } }),
       ...(held > 0 && { locks: { figure: held, note: locks } }),

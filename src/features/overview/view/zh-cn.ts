@@ -4,7 +4,6 @@ import type { Same } from '../../../app/view/i18n/same.ts';
 import type { overview as en } from './en.ts';
 
 export const overview: Same<typeof en> = {
-  views: '视图',
   asking: '正在询问服务器',
   facts: {
     nodes: '{n} 个节点',
@@ -21,8 +20,6 @@ export const overview: Same<typeof en> = {
   livesLocked: '在当前会话有权读取的范围内，没有 Zooscope 按名称认识的内容。',
   livesNothing: '没有 Zooscope 按名称认识的内容。全部内容见左侧的树。',
   usualPathsOnly: '此列表只涵盖常见路径（如 /locks）。“锁”和“服务”视图可能显示更多内容。',
-  livesFailed: '无法读取这里有什么',
-  unread: '连接建立后读取。',
   changes: '最近的变更',
   changesNothing: '暂无。已打开或正在监视的节点发生变化时，会显示在这里。产品不在监视范围内。',
   odd: '值得留意',

@@ -76,4 +76,7 @@ export const practice = {
     },
     counter: 'Both may add at the same time: who was overtaken reads again, and no addition is lost or made twice.',
   },
+  view: {
+    practice: { name: 'Try it', show: 'Try locks, elections, queues and services' },
+  },
 };

@@ -5,6 +5,7 @@ import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
 import { recipeToolsSlot } from '../../coordination/view/extensions.ts';
 import { mayPractise } from './may-practise.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
   interface Views {

@@ -72,4 +72,7 @@ export const practice: Same<typeof en> = {
     },
     counter: '两者可以同时相加：被抢先的一方会重新读取，任何一次相加都不会丢失或重复。',
   },
+  view: {
+    practice: { name: '试一试', show: '试用锁、选举、队列和服务' },
+  },
 };

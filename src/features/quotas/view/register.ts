@@ -6,6 +6,7 @@ import { withProps } from '../../../app/view/base/bound-component.ts';
 import { registerNodeCommand } from '../../../app/view/base/commands.ts';
 import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { mayHaveQuota, quotaSubject } from '../../../core/model/quota-nodes.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/commands.ts' {
   interface FeatureNodeCommands {

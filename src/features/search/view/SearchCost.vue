@@ -41,7 +41,7 @@ const parts = computed(() => {
   const time =
     pace === 'gentle' && typeof amount === 'number'
       ? t('search.cost.time', { time: span((amount * 1_000) / GENTLE_RATE), rate })
-      : t(`walk.${pace}Text`, { rate });
+      : t(`search.walk.${pace}Text`, { rate });
   return [many, t(values ? 'search.cost.values' : 'search.cost.names'), time];
 });
 </script>

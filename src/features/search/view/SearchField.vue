@@ -129,7 +129,7 @@ defineExpose({ focus: () => input.value?.focus() });
       <Button size="small" variant="primary" @click="begin">{{ t('search.start') }}</Button>
     </div>
     <p v-if="said" class="problem" role="alert">
-      {{ t('search.expectedHere', { what: t(`search.expected.${said.expected}`) }) }}
+      {{ t('search.expectedHere', { what: t(`filter.expected.${said.expected}`) }) }}
     </p>
     <div v-show="choices.length > 0" class="offers" :style="{ '--caret': offers.start }" @mousedown.prevent>
       <ul :id="`${id}-list`" role="listbox" :aria-label="t('search.offers')">

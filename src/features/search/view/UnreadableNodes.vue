@@ -19,7 +19,7 @@ const tree = useTreeStore();
       v-if="counts.ownerUnknown"
       tone="note"
       confidence="unknown"
-      :title="count('walk.ownerUnknown', counts.ownerUnknown.count)"
+      :title="count('search.walk.ownerUnknown', counts.ownerUnknown.count)"
       :text="visible(counts.ownerUnknown.path) + (counts.ownerUnknown.count > 1 ? ', …' : '')"
       :repair="t('common.openNode')"
       @repair="tree.goTo(connectionId, counts.ownerUnknown.path)"
@@ -27,7 +27,7 @@ const tree = useTreeStore();
     <FindingRow
       v-if="counts.unopened"
       tone="note"
-      :title="count('walk.unopened', counts.unopened.count)"
+      :title="count('search.walk.unopened', counts.unopened.count)"
       :text="visible(counts.unopened.path) + (counts.unopened.count > 1 ? ', …' : '')"
       :repair="t('common.openNode')"
       @repair="tree.goTo(connectionId, counts.unopened.path)"
@@ -35,7 +35,7 @@ const tree = useTreeStore();
     <FindingRow
       v-if="counts.unreadable > 0"
       tone="note"
-      :title="count('walk.unreadable', counts.unreadable)"
+      :title="count('search.walk.unreadable', counts.unreadable)"
       :text="
         counts.unreadablePaths.slice(0, NAMED_MAX).map(visible).join(', ') +
         (counts.unreadable > NAMED_MAX ? ', …' : '')

@@ -14,8 +14,8 @@ const { number } = useFormat();
 const paces = computed(() =>
   (['gentle', 'quick'] as const).map((value) => ({
     value,
-    label: t(`walk.${value}`),
-    title: t(`walk.${value}Text`, { rate: number(GENTLE_RATE) }),
+    label: t(`search.walk.${value}`),
+    title: t(`search.walk.${value}Text`, { rate: number(GENTLE_RATE) }),
   })),
 );
 const paused = computed(() => walk.state.phase === 'paused');
@@ -24,14 +24,14 @@ const paused = computed(() => walk.state.phase === 'paused');
 <template>
   <Switch
     :model-value="walk.state.pace"
-    :label="t('walk.pace')"
+    :label="t('search.walk.pace')"
     :options="paces"
     @update:model-value="walk.steer($event)"
   />
   <template v-if="walk.isUnderWay">
     <Button size="small" :icon="paused ? Play : Pause" @click="walk.steer(walk.state.pace, !paused)">{{
-      t(paused ? 'walk.resume' : 'walk.pause')
+      t(paused ? 'search.walk.resume' : 'search.walk.pause')
     }}</Button>
-    <Button size="small" @click="walk.stop()">{{ t('walk.stop') }}</Button>
+    <Button size="small" @click="walk.stop()">{{ t('search.walk.stop') }}</Button>
   </template>
 </template>

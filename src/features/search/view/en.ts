@@ -1,5 +1,31 @@
 /** Search, its filter, and what all walks through the tree say. */
 
+import { space } from './messages/space-en.ts';
+
+export const walk = {
+  pace: 'Pace',
+  gentle: 'Gentle',
+  quick: 'Quick',
+  gentleText: 'at most {rate} nodes a second',
+  quickText: 'as quick as the server answers without a queue',
+  pause: 'Pause',
+  resume: 'Resume',
+  stop: 'Stop',
+  read: '{n} node read | {n} nodes read',
+  readOf: '{nodes} of {total} nodes read',
+  toGo: '{far}, {time} to go',
+  paused: 'Paused: {far}',
+  stopped: 'Stopped before the end: {far}',
+  waiting: 'Waiting for a connection: {far}',
+  done: 'Went through {n} node at {time} | Went through {n} nodes at {time}',
+  ownerUnknown:
+    '{n} znode was skipped because no server lists its owner | {n} znodes were skipped because no server lists their owners',
+  unopened:
+    '{n} packed value is damaged or too large: it was not searched inside | {n} packed values are damaged or too large: they were not searched inside',
+  unreadable:
+    '{n} node could not be read: what is in and below it may be missing | {n} nodes could not be read: what is in and below them may be missing',
+};
+
 export const search = {
   field: 'Filter',
   placeholder: 'A name, or words such as: below /config value db-7',
@@ -34,26 +60,6 @@ export const search = {
     version: 'How often it was written',
   },
   expectedHere: 'Expected {what}',
-  expected: {
-    condition: 'a condition, such as name *.json',
-    word: 'a word of the filter, such as size, children or changed',
-    text: 'a text to look for; one with blanks or signs stands in quotes',
-    joining: 'the words and, or, not',
-    quote: 'a closing quote',
-    bracket: 'a closing bracket',
-    expression: 'a regular expression in quotes, such as ~ "db-[0-9]+", without back references and lookaround',
-    jsonPath: 'a JSON path, such as $.db.hosts[0]',
-    path: 'a path, such as /config',
-    kind: 'persistent, ephemeral, sequential, container or ttl',
-    number: 'a number, such as > 1000',
-    size: 'a size, such as > 100 kB',
-    when: 'within, before or after',
-    age: 'more or less than a time, such as > 30 d',
-    moment: 'a time such as 10 min, 2 h or 30 d, or a date such as 2026-01-31',
-    owner: 'a session such as 0x1000a1f3c5e0003, or the IP address of a client',
-    right: 'read, write, create, delete or admin',
-    shorter: 'at most 2,000 characters',
-  },
   cost: {
     nodes: '{n} node to go through at {path} | {n} nodes to go through at {path}',
     counting: 'Counting the nodes at {path}',
@@ -94,32 +100,15 @@ export const search = {
   outdated: 'You have changed nodes since this search',
   outdatedText: 'The results show them as they were found.',
   again: 'Search again',
-  pathOrName: 'Type a path such as /config, or a name',
   wholeTree: 'Search the whole tree for “{text}”',
-  favourite: 'Favourite',
-  favouritesAndRecent: 'Favourites, and recently opened',
-};
-
-export const walk = {
-  pace: 'Pace',
-  gentle: 'Gentle',
-  quick: 'Quick',
-  gentleText: 'at most {rate} nodes a second',
-  quickText: 'as quick as the server answers without a queue',
-  pause: 'Pause',
-  resume: 'Resume',
-  stop: 'Stop',
-  read: '{n} node read | {n} nodes read',
-  readOf: '{nodes} of {total} nodes read',
-  toGo: '{far}, {time} to go',
-  paused: 'Paused: {far}',
-  stopped: 'Stopped before the end: {far}',
-  waiting: 'Waiting for a connection: {far}',
-  done: 'Went through {n} node at {time} | Went through {n} nodes at {time}',
-  ownerUnknown:
-    '{n} znode was skipped because no server lists its owner | {n} znodes were skipped because no server lists their owners',
-  unopened:
-    '{n} packed value is damaged or too large: it was not searched inside | {n} packed values are damaged or too large: they were not searched inside',
-  unreadable:
-    '{n} node could not be read: what is in and below it may be missing | {n} nodes could not be read: what is in and below them may be missing',
+  walk,
+  space,
+  view: {
+    search: { name: 'Search', show: 'Search the tree' },
+    space: { name: 'Space', show: 'Show what fills the tree' },
+  },
+  command: {
+    searchBelow: 'Search below…',
+    spaceBelow: 'Show what fills it',
+  },
 };

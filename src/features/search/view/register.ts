@@ -11,6 +11,7 @@ import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts'
 import { asToken } from '../../../core/filter/tokens.ts';
 import { visible } from '../../../core/model/visible-text.ts';
 import { useSearchStore } from './store.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
   interface Views {

@@ -2,6 +2,28 @@
 
 import type * as en from './en.ts';
 import type { Same } from '../../../app/view/i18n/same.ts';
+import { space } from './messages/space-zh-cn.ts';
+
+const walk: Same<typeof en.walk> = {
+  pace: '速度',
+  gentle: '温和',
+  quick: '快速',
+  gentleText: '每秒最多 {rate} 个节点',
+  quickText: '在不造成服务器排队的前提下尽快读取',
+  pause: '暂停',
+  resume: '继续',
+  stop: '停止',
+  read: '已读取 {n} 个节点',
+  readOf: '已读取 {nodes} / {total} 个节点',
+  toGo: '{far}，还需 {time}',
+  paused: '已暂停：{far}',
+  stopped: '未完成即停止：{far}',
+  waiting: '正在等待连接：{far}',
+  done: '已于 {time} 遍历 {n} 个节点',
+  ownerUnknown: '已跳过 {n} 个节点，因为没有服务器列出其所属会话',
+  unopened: '有 {n} 个打包的值已损坏或过大，未搜索其内容',
+  unreadable: '有 {n} 个节点无法读取：结果可能缺少它们及其下的内容',
+};
 
 export const search: Same<typeof en.search> = {
   field: '筛选条件',
@@ -37,26 +59,6 @@ export const search: Same<typeof en.search> = {
     version: '被写入的次数',
   },
   expectedHere: '此处应为{what}',
-  expected: {
-    condition: '一个条件，例如 name *.json',
-    word: '条件关键字，例如 size、children 或 changed',
-    text: '要查找的文本；含空格或符号时请加引号',
-    joining: '关键字 and、or 或 not',
-    quote: '右引号',
-    bracket: '右括号',
-    expression: '带引号的正则表达式（如 ~ "db-[0-9]+"），不支持反向引用和环视',
-    jsonPath: '一个 JSON 路径，例如 $.db.hosts[0]',
-    path: '路径，例如 /config',
-    kind: '类型：persistent、ephemeral、sequential、container 或 ttl',
-    number: '数字，例如 > 1000',
-    size: '大小，例如 > 100 kB',
-    when: '关键字 within、before 或 after',
-    age: '大于或小于某个时长，例如 > 30 d',
-    moment: '时长（如 10 min、2 h、30 d）或日期（如 2026-01-31）',
-    owner: '会话（如 0x1000a1f3c5e0003）或客户端的 IP 地址',
-    right: '权限：read、write、create、delete 或 admin',
-    shorter: '不超过 2,000 个字符',
-  },
   cost: {
     nodes: '需遍历 {path} 下的 {n} 个节点',
     counting: '正在统计 {path} 下的节点',
@@ -96,29 +98,15 @@ export const search: Same<typeof en.search> = {
   outdated: '此次搜索之后您修改过节点',
   outdatedText: '结果显示的仍是搜索时的内容。',
   again: '重新搜索',
-  pathOrName: '输入路径（如 /config）或名称',
   wholeTree: '在整棵树中搜索“{text}”',
-  favourite: '收藏',
-  favouritesAndRecent: '收藏与最近打开',
-};
-
-export const walk: Same<typeof en.walk> = {
-  pace: '速度',
-  gentle: '温和',
-  quick: '快速',
-  gentleText: '每秒最多 {rate} 个节点',
-  quickText: '在不造成服务器排队的前提下尽快读取',
-  pause: '暂停',
-  resume: '继续',
-  stop: '停止',
-  read: '已读取 {n} 个节点',
-  readOf: '已读取 {nodes} / {total} 个节点',
-  toGo: '{far}，还需 {time}',
-  paused: '已暂停：{far}',
-  stopped: '未完成即停止：{far}',
-  waiting: '正在等待连接：{far}',
-  done: '已于 {time} 遍历 {n} 个节点',
-  ownerUnknown: '已跳过 {n} 个节点，因为没有服务器列出其所属会话',
-  unopened: '有 {n} 个打包的值已损坏或过大，未搜索其内容',
-  unreadable: '有 {n} 个节点无法读取：结果可能缺少它们及其下的内容',
+  walk,
+  space,
+  view: {
+    search: { name: '搜索', show: '搜索节点树' },
+    space: { name: '空间', show: '显示空间占用' },
+  },
+  command: {
+    searchBelow: '在其下搜索…',
+    spaceBelow: '显示其空间占用',
+  },
 };

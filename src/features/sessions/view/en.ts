@@ -90,4 +90,7 @@ export const sessions = {
   someWatchers: 'Not every server listed its watches, so there may be other watchers.',
   dataWatchesOnly: 'Servers list watches on data only, not those on children.',
   owner: 'Show this client',
+  view: {
+    sessions: { name: 'Sessions', show: 'Show the sessions' },
+  },
 };

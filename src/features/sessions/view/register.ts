@@ -5,6 +5,7 @@ import { defineAsyncComponent } from 'vue';
 import { hasServers, registerView } from '../../../app/view/base/views.ts';
 import { ephemeralOwnerLinks } from '../../../app/view/components/node/extensions.ts';
 import { useSessionsStore } from './store.ts';
+import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
   interface Views {

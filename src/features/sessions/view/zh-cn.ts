@@ -88,4 +88,7 @@ export const sessions: Same<typeof en> = {
   someWatchers: '并非所有服务器都列出了监视，因此可能还有其他监视者。',
   dataWatchesOnly: '服务器只列出对数据的监视，不列出对子节点的监视。',
   owner: '显示该客户端',
+  view: {
+    sessions: { name: '会话', show: '显示会话' },
+  },
 };

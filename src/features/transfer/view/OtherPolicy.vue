@@ -38,9 +38,7 @@ function again(policy: 'skip' | 'overwrite'): void {
 <template>
   <template v-if="work !== null">
     <!-- A move takes nothing away that did not arrive: leaving nodes would end it again. -->
-    <Button v-if="work.kind === 'write'" size="small" @click="again('skip')">{{
-      t('transfer.job.leaveOthers')
-    }}</Button>
-    <Button size="small" @click="again('overwrite')">{{ t('transfer.job.overwriteOthers') }}</Button>
+    <Button v-if="work.kind === 'write'" size="small" @click="again('skip')">{{ t('jobs.job.leaveOthers') }}</Button>
+    <Button size="small" @click="again('overwrite')">{{ t('jobs.job.overwriteOthers') }}</Button>
   </template>
 </template>

@@ -49,7 +49,7 @@ watch(
     <div v-if="making" class="making" role="status">
       <Spinner />
       <span>{{ t('transfer.preview.making') }}</span>
-      <span class="numeric muted">{{ count('transfer.preview.looked', job.nodes) }}</span>
+      <span class="numeric muted">{{ count('jobs.preview.looked', job.nodes) }}</span>
     </div>
     <template v-else>
       <ErrorNote
@@ -58,7 +58,7 @@ watch(
         :title="t(stops ? 'transfer.preview.wouldStop' : 'transfer.preview.failed')"
       >
         <template v-if="edited" #default
-          ><Button size="small" @click="emit('takeEdited')">{{ t('transfer.preview.takeEdited') }}</Button></template
+          ><Button size="small" @click="emit('takeEdited')">{{ t('jobs.preview.takeEdited') }}</Button></template
         >
       </ErrorNote>
       <JobWarnings :warnings="job.warnings" />

@@ -110,7 +110,7 @@ const does = computed(() => {
 });
 const titleKey = computed(() =>
   isPart
-    ? t(putsBack ? 'transfer.kinds.putBack' : 'transfer.compare.apply')
+    ? t(putsBack ? 'jobs.kinds.putBack' : 'jobs.compare.apply')
     : t(`transfer.titles.${kind}`, {
         name: only === undefined ? visible(name.value) : count('transfer.chosenNodes', only.length),
       }),
@@ -208,15 +208,15 @@ if (kind === 'export') {
         v-if="exact"
         v-model="withDescendants"
         class="descendants"
-        :label="t('bulkEdit.withDescendants')"
-        :hint="t('bulkEdit.parentsIncluded')"
+        :label="t('jobs.form.withDescendants')"
+        :hint="t('jobs.form.parentsIncluded')"
       />
     </form>
     <template v-else>
       <p class="nothing-yet">{{ t('transfer.preview.title') }}</p>
       <PreviewPane v-if="preview" :job="preview" @take-edited="takeEdited" />
     </template>
-    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('transfer.form.failed')" />
+    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('jobs.form.failed')" />
     <template #confirm>
       <TextField
         v-if="work !== null && production && changes > 0 && preview?.state === 'done'"
@@ -233,7 +233,7 @@ if (kind === 'export') {
       <AllowWrites v-if="preview && target" :connection-id="target.connectionId" />
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button v-if="work === null" variant="primary" :disabled="asked === null || refused" :busy="busy" @click="begin">
-        {{ t(`transfer.form.start.${kind === 'export' ? 'export' : reads ? 'compare' : 'preview'}`) }}
+        {{ t(`jobs.form.start.${kind === 'export' ? 'export' : reads ? 'compare' : 'preview'}`) }}
       </Button>
       <Button
         v-else

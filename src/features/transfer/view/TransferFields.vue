@@ -83,7 +83,7 @@ const writes = computed(() => kind === 'import' || kind === 'copy' || kind === '
 const infoText = computed(() => {
   if (info.value === null) return '';
   const { format, bytes: size, atMs, source, root } = info.value;
-  const what = { format: t(`transfer.form.formats.${format}`), size: bytes(size) };
+  const what = { format: t(`jobs.form.formats.${format}`), size: bytes(size) };
   return atMs === null
     ? t('transfer.form.infoForeign', what)
     : t('transfer.form.info', { ...what, time: dateTime(atMs), source: source ?? '', root: root ?? '' });
@@ -215,8 +215,8 @@ async function look(file: string): Promise<void> {
       v-model="form.rate"
       class="rate"
       type="number"
-      :label="t('transfer.form.rate')"
-      :hint="t('transfer.form.rateHint')"
+      :label="t('jobs.form.rate')"
+      :hint="t('jobs.form.rateHint')"
     />
   </div>
 </template>

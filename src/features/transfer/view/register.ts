@@ -11,6 +11,7 @@ import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialog
 import OtherPolicy from './OtherPolicy.vue';
 import type { TransferKind } from './transfer-form.ts';
 import TransferDialog from './TransferDialog.vue';
+import './messages.ts';
 
 declare module '../../../app/view/base/commands.ts' {
   interface FeatureNodeCommands {

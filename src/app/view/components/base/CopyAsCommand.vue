@@ -10,10 +10,10 @@ const { t } = useText();
 const copyText = useCopy();
 
 async function copy(): Promise<void> {
-  await copyText(command, t(/^(?:set|create) .* @\S+$/.test(command) ? 'console.copiedWithFile' : 'common.copied'));
+  await copyText(command, t(/^(?:set|create) .* @\S+$/.test(command) ? 'common.copiedWithFile' : 'common.copied'));
 }
 </script>
 
 <template>
-  <Button size="small" variant="ghost" :icon="SquareTerminal" @click="copy">{{ t('console.copy') }}</Button>
+  <Button size="small" variant="ghost" :icon="SquareTerminal" @click="copy">{{ t('common.copyAsCommand') }}</Button>
 </template>

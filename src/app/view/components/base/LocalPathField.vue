@@ -52,7 +52,7 @@ defineExpose({ focus: () => field.value?.focus() });
       :disabled="disabled"
     />
     <span v-if="hasDialog" class="browse">
-      <IconButton :icon="FolderOpen" :label="t('transfer.form.browse')" :disabled="disabled" @click="browse" />
+      <IconButton :icon="FolderOpen" :label="t('jobs.form.browse')" :disabled="disabled" @click="browse" />
     </span>
   </div>
 </template>

@@ -16,7 +16,7 @@ const dialogs = useDialogsStore();
 
 const about = computed(() => {
   const { format, from, root, atMs } = source;
-  if (from === null || atMs === null) return t('file.aboutForeign', { format: t(`transfer.form.formats.${format}`) });
+  if (from === null || atMs === null) return t('file.aboutForeign', { format: t(`jobs.form.formats.${format}`) });
   return t('file.about', { root: root ?? '/', source: from, time: dateTime(atMs) });
 });
 const transfer = (what: 'copy' | 'compare'): void => dialogs.open({ kind: 'transfer', what, connectionId, path: '/' });

@@ -103,29 +103,21 @@ const nameOf = (path: string): string => path.slice(Math.max(path.lastIndexOf('/
         v-model="file"
         class="name"
         mono
-        :label="t('transfer.form.file')"
-        :hint="
-          t(folders ? 'dataDir.folderHint' : downloads ? 'transfer.form.fileHintDownload' : 'transfer.form.fileHint')
-        "
+        :label="t('jobs.form.file')"
+        :hint="t(folders ? 'file.folderHint' : downloads ? 'jobs.form.fileHintDownload' : 'jobs.form.fileHint')"
         :problem="problem || undefined"
       />
-      <Button v-if="hasDialog" class="browse" @click="browse(mode)">{{ t('transfer.form.browse') }}</Button>
-      <Button v-if="hasDialog && folders" class="browse" @click="browse('folder')">{{
-        t('dataDir.chooseFolder')
+      <Button v-if="hasDialog" class="browse" @click="browse(mode)">{{ t('jobs.form.browse') }}</Button>
+      <Button v-if="hasDialog && folders" class="browse" @click="browse('folder')">{{ t('file.chooseFolder') }}</Button>
+      <Button v-if="uploads && arrived === null" class="browse" :title="t('jobs.form.uploadHint')" @click="upload">{{
+        t('jobs.form.upload')
       }}</Button>
-      <Button
-        v-if="uploads && arrived === null"
-        class="browse"
-        :title="t('transfer.form.uploadHint')"
-        @click="upload"
-        >{{ t('transfer.form.upload') }}</Button
-      >
       <Button v-else-if="uploads" class="browse numeric" @click="stop?.abort()">{{
-        t('transfer.form.uploading', { part: number(Math.floor(100 * (arrived ?? 0))) })
+        t('jobs.form.uploading', { part: number(Math.floor(100 * (arrived ?? 0))) })
       }}</Button>
     </div>
     <div v-if="recent.length > 0" class="recent">
-      <p class="caption truncate">{{ t('transfer.form.recentFiles', { folder: found?.folder ?? '' }) }}</p>
+      <p class="caption truncate">{{ t('jobs.form.recentFiles', { folder: found?.folder ?? '' }) }}</p>
       <button
         v-for="entry in recent"
         :key="entry.file"

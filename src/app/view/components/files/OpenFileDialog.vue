@@ -61,7 +61,7 @@ if (file !== null) void begin(false);
     <form @submit.prevent="begin(false)"><FileField v-model="typed" mode="open" folders /></form>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('file.failed')">
       <Button v-if="failure.reason?.key === 'reason.editedExport'" size="small" @click="begin(true)">{{
-        t('transfer.preview.takeEdited')
+        t('jobs.preview.takeEdited')
       }}</Button>
     </ErrorNote>
     <template #footer>

@@ -15,7 +15,7 @@ function kindOf({ kind, below, renamedTo }: HistoryOperation): HistoryOperation[
 export function nameOf(operation: HistoryOperation): string {
   const { t, any } = useText();
   return (
-    (operation.job === undefined ? undefined : any(`transfer.kinds.${operation.job}`)) ??
+    (operation.job === undefined ? undefined : any(`jobs.kinds.${operation.job}`)) ??
     t(`history.kinds.${kindOf(operation)}`)
   );
 }

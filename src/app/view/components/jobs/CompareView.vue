@@ -42,10 +42,10 @@ const active = ref<number>(0);
 
 const work = computed(() => (job.work.kind === 'compare' ? job.work : null));
 const { writable, whyNot, applyLabel, applyTicked, applyOne } = useApplyDifferences(work, differences);
-const rows = computed(() => differenceRows(items.value, closed.value, t('transfer.items.root')));
+const rows = computed(() => differenceRows(items.value, closed.value, t('jobs.items.root')));
 const labels = computed(() => ({
-  a: `${t('transfer.compare.a')} ${work.value === null ? '' : placeOf(work.value.a)}`,
-  b: `${t('transfer.compare.b')} ${work.value === null ? '' : placeOf(work.value.b)}`,
+  a: `${t('jobs.compare.a')} ${work.value === null ? '' : placeOf(work.value.a)}`,
+  b: `${t('jobs.compare.b')} ${work.value === null ? '' : placeOf(work.value.b)}`,
 }));
 
 watch(
@@ -56,7 +56,7 @@ watch(
 /** What differs; for a branch that does not differ itself, how many below it do. */
 function whatOf({ item, below }: DifferenceRow<TransferItem>): string {
   if (item === null) return number(below);
-  return item.action === 'change' ? what(item) : t(`transfer.sides.${item.action}`);
+  return item.action === 'change' ? what(item) : t(`jobs.sides.${item.action}`);
 }
 
 function toggle({ path }: DifferenceRow<TransferItem>): void {
@@ -109,7 +109,7 @@ async function again(): Promise<void> {
   try {
     activity.showJob((await transfers.read(work.value, false)).jobId);
   } catch (thrown) {
-    toasts.fail(t('transfer.form.failed'), thrown);
+    toasts.fail(t('jobs.form.failed'), thrown);
   }
 }
 </script>
@@ -129,15 +129,15 @@ async function again(): Promise<void> {
         <IconButton size="small" :icon="X" :label="t('common.chooseNone')" @click="ticked = new Set()" />
       </template>
       <Button v-else size="small" variant="ghost" :icon="RefreshCw" @click="again">{{
-        t('transfer.compare.again')
+        t('jobs.compare.again')
       }}</Button>
     </div>
-    <ErrorNote v-if="failure" class="note" :failure="failure" :title="t('transfer.items.loadFailed')" />
-    <EmptyState v-else-if="total === 0" :title="t('transfer.compare.same')" />
+    <ErrorNote v-if="failure" class="note" :failure="failure" :title="t('jobs.items.loadFailed')" />
+    <EmptyState v-else-if="total === 0" :title="t('jobs.compare.same')" />
     <div v-else class="panes">
       <div class="tree">
         <p v-if="total !== null && total > items.length" class="cut">
-          {{ t('transfer.compare.cut', { n: number(items.length) }) }}
+          {{ t('jobs.compare.cut', { n: number(items.length) }) }}
         </p>
         <RowList
           v-slot="{ item: row }"
@@ -147,7 +147,7 @@ async function again(): Promise<void> {
           :row-px="22"
           :item-of="rowAt"
           :active="active"
-          :label="t('transfer.compare.label')"
+          :label="t('jobs.compare.label')"
           :attributes="attributesOf"
           @activate="activate"
           @dblclick="open"
@@ -167,7 +167,7 @@ async function again(): Promise<void> {
           <span v-else class="twist" />
           <Checkbox
             hide-label
-            :label="t('transfer.compare.select', { path: row.path || t('transfer.items.root') })"
+            :label="t('jobs.compare.select', { path: row.path || t('jobs.items.root') })"
             :disabled="hasTickAbove(ticked, row.path)"
             :model-value="isTicked(ticked, row.path)"
             @click.stop
@@ -181,7 +181,7 @@ async function again(): Promise<void> {
       </div>
       <div class="sides">
         <div v-if="chosenItem" class="one">
-          <span class="mono truncate selectable path">{{ visible(chosenItem.path) || t('transfer.items.root') }}</span>
+          <span class="mono truncate selectable path">{{ visible(chosenItem.path) || t('jobs.items.root') }}</span>
           <Button
             v-if="ticked.size === 0"
             size="small"
@@ -189,7 +189,7 @@ async function again(): Promise<void> {
             :disabled="!writable(work?.a)"
             :title="whyNot(work?.a)"
             @click="applyOne('a')"
-            >{{ t('transfer.compare.oneToA') }}</Button
+            >{{ t('jobs.compare.oneToA') }}</Button
           >
           <Button
             v-if="ticked.size === 0"
@@ -198,7 +198,7 @@ async function again(): Promise<void> {
             :disabled="!writable(work?.b)"
             :title="whyNot(work?.b)"
             @click="applyOne('b')"
-            >{{ t('transfer.compare.oneToB') }}</Button
+            >{{ t('jobs.compare.oneToB') }}</Button
           >
         </div>
         <JobDifference class="both" :job-id="job.jobId" :path="chosen" :label-a="labels.a" :label-b="labels.b" />

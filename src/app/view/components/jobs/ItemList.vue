@@ -111,15 +111,15 @@ function onEnter(): void {
   <div class="items">
     <div class="heads table-head item-grid" aria-hidden="true">
       <span v-for="column in ['action', 'path', 'what', 'size'] as const" :key="column" :class="column">{{
-        t(`transfer.items.columns.${column}`)
+        t(`jobs.items.columns.${column}`)
       }}</span>
     </div>
-    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('transfer.items.loadFailed')" />
+    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('jobs.items.loadFailed')" />
     <EmptyState
       v-else-if="total === 0"
       compact
-      :title="t(words === 'done' || words === 'exported' ? 'transfer.items.noTrouble' : 'transfer.items.none')"
-      :text="words === 'done' ? t('transfer.items.noneText') : undefined"
+      :title="t(words === 'done' || words === 'exported' ? 'jobs.items.noTrouble' : 'jobs.items.none')"
+      :text="words === 'done' ? t('jobs.items.noneText') : undefined"
     />
     <RowList
       v-else
@@ -130,7 +130,7 @@ function onEnter(): void {
       :row-px="ROW_PX"
       :item-of="itemAt"
       :active="active"
-      :label="t('transfer.items.label')"
+      :label="t('jobs.items.label')"
       :attributes="(item) => ({ class: 'item-grid', 'aria-selected': item !== undefined && item.path === chosen })"
       @activate="choose"
       @shown="onShown"

@@ -22,13 +22,13 @@ const ICONS = {
   fail: CircleX,
 } as const;
 const parent = computed(() => item.path.slice(0, item.path.lastIndexOf('/') + 1));
-const name = computed(() => (item.path === '' ? t('transfer.items.root') : item.path.slice(parent.value.length)));
+const name = computed(() => (item.path === '' ? t('jobs.items.root') : item.path.slice(parent.value.length)));
 </script>
 
 <template>
   <span class="action" :class="item.action">
     <component :is="ICONS[item.action]" :size="13" aria-hidden="true" />
-    <span class="truncate">{{ t(`transfer.${words}.${item.action}`) }}</span>
+    <span class="truncate">{{ t(`jobs.${words}.${item.action}`) }}</span>
   </span>
   <span class="path mono" :title="visible(item.path)"
     ><span class="parent">{{ visible(parent) }}</span

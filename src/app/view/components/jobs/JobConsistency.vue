@@ -19,7 +19,7 @@ const kind = computed(() => (job.work.kind === 'export' || job.work.kind === 'co
 const zxids = computed(() =>
   job.zxidBefore === null || job.zxidAfter === null
     ? ''
-    : t('transfer.job.zxids', { before: formatId(job.zxidBefore), after: formatId(job.zxidAfter) }),
+    : t('jobs.job.zxids', { before: formatId(job.zxidBefore), after: formatId(job.zxidAfter) }),
 );
 const reads = computed(
   () => READS.has(job.work.kind) && !isRunning(job) && (job.zxidBefore !== null || kind.value === 'compare'),
@@ -46,8 +46,8 @@ const leftOut = computed(() =>
     .filter(([, n]) => n > 0)
     .map(([reason, n]) =>
       isKnown(reason)
-        ? count(`transfer.leftOut.${reason}`, n)
-        : `${number(n)} (${any(`transfer.reasons.${reason}`) ?? reason})`,
+        ? count(`jobs.leftOut.${reason}`, n)
+        : `${number(n)} (${any(`jobs.reasons.${reason}`) ?? reason})`,
     )
     .join('; '),
 );
@@ -56,16 +56,16 @@ const leftOut = computed(() =>
 <template>
   <div v-if="(reads && job.changed > 0) || quiet || leftOut || job.cautions?.length" class="consistency">
     <p v-if="reads && job.changed > 0">
-      <strong>{{ count('transfer.job.changed', job.changed) }}.</strong> {{ t(`transfer.job.changedText.${kind}`) }}
+      <strong>{{ count('jobs.job.changed', job.changed) }}.</strong> {{ t(`jobs.job.changedText.${kind}`) }}
       <span class="mono">{{ zxids }}</span>
     </p>
     <p v-else-if="quiet">
-      {{ t(job.work.kind === 'compare' ? 'transfer.job.consistentBoth' : 'transfer.job.consistent') }}
+      {{ t(job.work.kind === 'compare' ? 'jobs.job.consistentBoth' : 'jobs.job.consistent') }}
       <span class="mono">{{ zxids }}</span>
     </p>
-    <p v-if="leftOut">{{ t('transfer.job.leftOut', { list: leftOut }) }}</p>
+    <p v-if="leftOut">{{ t('jobs.job.leftOut', { list: leftOut }) }}</p>
     <p v-for="{ key, paths } in job.cautions?.map(cautionWords)" :key="key">
-      <strong>{{ t(`transfer.cautions.${key}`, { paths }) }}</strong>
+      <strong>{{ t(`jobs.cautions.${key}`, { paths }) }}</strong>
     </p>
   </div>
 </template>

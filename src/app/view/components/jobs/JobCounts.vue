@@ -28,7 +28,7 @@ function choose(action: TransferAction): void {
 </script>
 
 <template>
-  <div v-if="shown.length > 0" class="counts" role="group" :aria-label="t('transfer.items.filter')">
+  <div v-if="shown.length > 0" class="counts" role="group" :aria-label="t('jobs.items.filter')">
     <button
       v-for="action in shown"
       :key="action"
@@ -40,7 +40,7 @@ function choose(action: TransferAction): void {
       @click="choose(action)"
     >
       <span class="figure numeric">{{ number(job.counts[action]) }}</span>
-      <span>{{ t(`transfer.${words}.${action}`) }}</span>
+      <span>{{ t(`jobs.${words}.${action}`) }}</span>
     </button>
   </div>
 </template>

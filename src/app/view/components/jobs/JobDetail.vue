@@ -78,7 +78,7 @@ async function control(action: JobControl): Promise<void> {
   try {
     await transfers.control(job.jobId, action);
   } catch (thrown) {
-    toasts.fail(t('transfer.job.controlFailed'), thrown);
+    toasts.fail(t('jobs.job.controlFailed'), thrown);
   }
 }
 
@@ -86,7 +86,7 @@ async function setRate(): Promise<void> {
   try {
     await transfers.setRate(job.jobId, readRate(rate.value));
   } catch (thrown) {
-    toasts.fail(t('transfer.job.controlFailed'), thrown);
+    toasts.fail(t('jobs.job.controlFailed'), thrown);
   }
 }
 
@@ -103,11 +103,11 @@ async function reportText(): Promise<string> {
   for (let from = 0; from < REPORT_MAX; from += PAGE) {
     const { items, total } = await transfers.items(job.jobId, ['leave', 'fail'], from, PAGE);
     for (const item of items)
-      lines.push([t(`transfer.${words.value}.${item.action}`), item.path, what(item), item.message ?? ''].join('\t'));
+      lines.push([t(`jobs.${words.value}.${item.action}`), item.path, what(item), item.message ?? ''].join('\t'));
     if (from + PAGE < total) continue;
     return lines.join('\n');
   }
-  return [...lines, t('transfer.job.reportCut', { n: number(REPORT_MAX) })].join('\n');
+  return [...lines, t('jobs.job.reportCut', { n: number(REPORT_MAX) })].join('\n');
 }
 
 async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
@@ -116,27 +116,25 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
     if (to === 'file') saveAsFile(`zooscope-${kindOfJob(job)}-report.txt`, new TextEncoder().encode(text));
     else await copyText(text);
   } catch (thrown) {
-    toasts.fail(t('transfer.items.loadFailed'), thrown);
+    toasts.fail(t('jobs.items.loadFailed'), thrown);
   }
 }
 </script>
 
 <template>
-  <section class="detail" :aria-label="t(`transfer.kinds.${kindOfJob(job)}`)">
+  <section class="detail" :aria-label="t(`jobs.kinds.${kindOfJob(job)}`)">
     <header>
-      <h2>{{ t(`transfer.kinds.${kindOfJob(job)}`) }}</h2>
+      <h2>{{ t(`jobs.kinds.${kindOfJob(job)}`) }}</h2>
       <span class="mono truncate paths">{{ pathsOfJob(job) }}</span>
-      <span class="state" :class="isIncomplete(job) ? null : job.state">{{
-        t(`transfer.job.states.${job.state}`)
-      }}</span>
-      <span v-if="isIncomplete(job)" class="state incomplete">{{ t('transfer.job.incomplete') }}</span>
+      <span class="state" :class="isIncomplete(job) ? null : job.state">{{ t(`jobs.job.states.${job.state}`) }}</span>
+      <span v-if="isIncomplete(job)" class="state incomplete">{{ t('jobs.job.incomplete') }}</span>
       <span class="fill" />
       <Button
         v-if="job.state === 'running' || job.state === 'waiting'"
         size="small"
         :icon="Pause"
         @click="control('pause')"
-        >{{ t('transfer.job.pause') }}</Button
+        >{{ t('jobs.job.pause') }}</Button
       >
       <Button
         v-if="canResume(job)"
@@ -144,56 +142,52 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
         :variant="endsAtOthers(job) ? 'secondary' : 'primary'"
         :icon="Play"
         @click="control('resume')"
-        >{{ t('transfer.job.resume') }}</Button
+        >{{ t('jobs.job.resume') }}</Button
       >
-      <Button v-if="running" size="small" :icon="Square" @click="control('cancel')">{{
-        t('transfer.job.cancel')
-      }}</Button>
+      <Button v-if="running" size="small" :icon="Square" @click="control('cancel')">{{ t('jobs.job.cancel') }}</Button>
       <Button
         v-if="download.isOffered(job)"
         size="small"
         variant="primary"
         :icon="Download"
         @click="download.take(job)"
-        >{{ t('transfer.job.download') }}</Button
+        >{{ t('jobs.job.download') }}</Button
       >
       <Button
         v-if="job.operationId !== null"
         size="small"
         :icon="Undo2"
         @click="activity.showHistory('', job.operationId)"
-        >{{ t('transfer.job.undo') }}</Button
+        >{{ t('jobs.job.undo') }}</Button
       >
       <CopyAsCommand v-if="command && !running" :command="command" />
       <Button v-if="!running" size="small" variant="ghost" :icon="Trash2" @click="control('forget')">{{
-        t('transfer.job.forget')
+        t('jobs.job.forget')
       }}</Button>
     </header>
     <div class="facts">
       <p class="names">
         <span v-if="job.fromName"
-          >{{ t(isCompare ? 'transfer.compare.a' : 'transfer.form.from') }} <strong>{{ job.fromName }}</strong></span
+          >{{ t(isCompare ? 'jobs.compare.a' : 'jobs.form.from') }} <strong>{{ job.fromName }}</strong></span
         >
         <span v-if="job.toName"
-          >{{
-            t(isCompare ? 'transfer.compare.b' : job.work.kind in ONE_PLACE ? 'transfer.form.on' : 'transfer.form.to')
-          }}
+          >{{ t(isCompare ? 'jobs.compare.b' : job.work.kind in ONE_PLACE ? 'jobs.form.on' : 'jobs.form.to') }}
           <strong class="selectable">{{ job.toName }}</strong></span
         >
-        <span>{{ t('transfer.job.started') }} {{ dateTime(job.startedAtMs) }}</span>
-        <span v-if="running && job.phase !== 'running'">{{ t(`transfer.job.phases.${job.phase}`) }}</span>
+        <span>{{ t('jobs.job.started') }} {{ dateTime(job.startedAtMs) }}</span>
+        <span v-if="running && job.phase !== 'running'">{{ t(`jobs.job.phases.${job.phase}`) }}</span>
       </p>
       <JobProgress :job="job" />
       <form v-if="running" class="rate" @submit.prevent="setRate">
         <TextField
           v-model="rate"
           type="number"
-          :label="t('transfer.job.limit')"
-          :placeholder="t('transfer.job.noLimit')"
+          :label="t('jobs.job.limit')"
+          :placeholder="t('jobs.job.noLimit')"
           @change="setRate"
         />
       </form>
-      <p v-if="job.state === 'interrupted'" class="muted">{{ t('transfer.job.interruptedText') }}</p>
+      <p v-if="job.state === 'interrupted'" class="muted">{{ t('jobs.job.interruptedText') }}</p>
       <ErrorNote v-if="job.failure" :failure="job.failure">
         <template v-if="endsAtOthers(job)" #default><SlotOutlet :of="jobConflictSlot" :props="{ job }" /></template>
       </ErrorNote>
@@ -204,7 +198,7 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
     <CompareView v-if="isCompare && !running" class="list" :job="job" @open="open" />
     <template v-else-if="!isCompare">
       <div class="report-head">
-        <h3 class="part-title">{{ t('transfer.job.report') }}</h3>
+        <h3 class="part-title">{{ t('jobs.job.report') }}</h3>
         <span class="fill" />
         <Button
           size="small"
@@ -216,10 +210,10 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
           {{ t('common.openNode') }}
         </Button>
         <Button size="small" variant="ghost" :icon="Copy" :disabled="!hasReport" @click="takeReport('clipboard')">{{
-          t('transfer.job.copyReport')
+          t('jobs.job.copyReport')
         }}</Button>
         <Button size="small" variant="ghost" :icon="Download" :disabled="!hasReport" @click="takeReport('file')">{{
-          t('transfer.job.saveReport')
+          t('jobs.job.saveReport')
         }}</Button>
       </div>
       <ItemList

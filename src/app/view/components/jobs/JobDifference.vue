@@ -51,8 +51,8 @@ watch(
 
 <template>
   <div class="difference">
-    <EmptyState v-if="path === null" compact :title="t('transfer.compare.choose')" />
-    <ErrorNote v-else-if="failure" :failure="failure" :title="t('transfer.compare.readFailed')" />
+    <EmptyState v-if="path === null" compact :title="t('jobs.compare.choose')" />
+    <ErrorNote v-else-if="failure" :failure="failure" :title="t('jobs.compare.readFailed')" />
     <NodeSides
       v-else-if="sides && sides.path === path"
       :path="sides.path"

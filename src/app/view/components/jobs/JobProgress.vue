@@ -18,17 +18,17 @@ const share = computed(() =>
 const numbers = computed(() => {
   const done =
     job.nodesTotal === null || !running.value
-      ? count(nodesOfJob(job) === job.nodes ? 'transfer.job.progressUnknown' : 'transfer.preview.looked', job.nodes)
-      : t('transfer.job.progress', { done: number(job.nodes), total: number(job.nodesTotal) });
+      ? count(nodesOfJob(job) === job.nodes ? 'jobs.job.progressUnknown' : 'jobs.preview.looked', job.nodes)
+      : t('jobs.job.progress', { done: number(job.nodes), total: number(job.nodesTotal) });
   const parts = [done, bytes(job.bytes)];
   if (running.value && job.nodesPerSecond > 0)
-    parts.push(t('transfer.job.rate', { rate: number(Math.round(job.nodesPerSecond)) }));
+    parts.push(t('jobs.job.rate', { rate: number(Math.round(job.nodesPerSecond)) }));
   if (running.value && job.remainingMs !== null)
-    parts.push(t('transfer.job.remaining', { time: duration(job.remainingMs) }));
-  if (!running.value) parts.push(t('transfer.job.took', { time: duration(Math.round(job.elapsedMs)) }));
-  if (job.latencyMs !== null) parts.push(t('transfer.job.latency', { time: duration(job.latencyMs) }));
-  parts.push(count('transfer.job.requests', job.requests));
-  if (job.sessionsLost > 0) parts.push(count('transfer.job.sessionsLost', job.sessionsLost));
+    parts.push(t('jobs.job.remaining', { time: duration(job.remainingMs) }));
+  if (!running.value) parts.push(t('jobs.job.took', { time: duration(Math.round(job.elapsedMs)) }));
+  if (job.latencyMs !== null) parts.push(t('jobs.job.latency', { time: duration(job.latencyMs) }));
+  parts.push(count('jobs.job.requests', job.requests));
+  if (job.sessionsLost > 0) parts.push(count('jobs.job.sessionsLost', job.sessionsLost));
   return parts;
 });
 </script>
@@ -40,7 +40,7 @@ const numbers = computed(() => {
       class="bar"
       role="progressbar"
       :class="{ unknown: share === null, still: job.state !== 'running' }"
-      :aria-label="t(`transfer.job.phases.${job.phase}`)"
+      :aria-label="t(`jobs.job.phases.${job.phase}`)"
       :aria-valuenow="share === null ? undefined : Math.round(share)"
       aria-valuemin="0"
       aria-valuemax="100"

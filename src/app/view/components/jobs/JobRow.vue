@@ -19,19 +19,19 @@ const trouble = computed(() => job.state === 'stopped' || job.state === 'interru
 
 <template>
   <WorkRow
-    :kind="t(`transfer.kinds.${kindOfJob(job)}`)"
+    :kind="t(`jobs.kinds.${kindOfJob(job)}`)"
     :place="pathsOfJob(job)"
     :at-ms="job.startedAtMs"
     :now-ms="app.nowMs"
     :chosen="chosen"
     :share="share"
   >
-    <span class="state" :class="{ trouble, running: isRunning(job) }">{{ t(`transfer.job.states.${job.state}`) }}</span>
+    <span class="state" :class="{ trouble, running: isRunning(job) }">{{ t(`jobs.job.states.${job.state}`) }}</span>
     <span v-if="job.counts.fail > 0" class="state trouble numeric">{{
-      count('transfer.job.failed', job.counts.fail)
+      count('jobs.job.failed', job.counts.fail)
     }}</span>
-    <span v-else-if="isIncomplete(job)" class="state trouble">{{ t('transfer.job.incomplete') }}</span>
-    <span class="numeric nodes">{{ count('transfer.job.progressUnknown', nodesOfJob(job)) }}</span>
+    <span v-else-if="isIncomplete(job)" class="state trouble">{{ t('jobs.job.incomplete') }}</span>
+    <span class="numeric nodes">{{ count('jobs.job.progressUnknown', nodesOfJob(job)) }}</span>
   </WorkRow>
 </template>
 

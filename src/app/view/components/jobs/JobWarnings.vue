@@ -8,7 +8,7 @@ const { warnings = [] } = defineProps<{ warnings?: readonly JobWarning[] | undef
 const { count } = useText();
 
 function describe(warning: JobWarning): string {
-  return count(`transfer.warnings.${warning.kind}`, warning.count, { paths: formatWarningPaths(warning) });
+  return count(`jobs.warnings.${warning.kind}`, warning.count, { paths: formatWarningPaths(warning) });
 }
 </script>
 

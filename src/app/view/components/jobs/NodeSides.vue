@@ -49,15 +49,15 @@ const secrets = useSecrets(
 const show = (text = ''): string => (text === '' ? '' : secrets.mask(text));
 
 function facts(label: string, node: TransferNode | null, chain: string): string {
-  if (node === null) return `${label}: ${t('transfer.compare.absent')}`;
+  if (node === null) return `${label}: ${t('jobs.compare.absent')}`;
   const { data, ttlMs, stat } = node;
   const size =
-    data === null ? t('transfer.compare.noData') : data.length === 0 ? t('transfer.compare.empty') : bytes(data.length);
-  const kind = t(`transfer.nodeKinds.${node.kind}`);
+    data === null ? t('jobs.compare.noData') : data.length === 0 ? t('jobs.compare.empty') : bytes(data.length);
+  const kind = t(`jobs.nodeKinds.${node.kind}`);
   const parts = [
     ttlMs === null ? kind : `${kind} ${number(ttlMs)} ms`,
     size,
-    ...(stat === null ? [] : [t('transfer.compare.version', { version: stat.version })]),
+    ...(stat === null ? [] : [t('jobs.compare.version', { version: stat.version })]),
   ];
   return `${label}: ${(chain === '' ? parts : [...parts, chain]).join(', ')}`;
 }
@@ -68,7 +68,7 @@ const labels = computed(() => ({
 
 const aclOf = (node: TransferNode | null): string => {
   if (node === null) return '';
-  return node.acl === null ? t('transfer.compare.unknown') : node.acl.map(formatAcl).join('\n');
+  return node.acl === null ? t('jobs.compare.unknown') : node.acl.map(formatAcl).join('\n');
 };
 const acls = computed(() => ({ a: aclOf(a), b: aclOf(b) }));
 const original = computed(() => show(texts.value[0]));
@@ -77,7 +77,7 @@ const modified = computed({ get: () => show(texts.value[1]), set: () => undefine
 
 <template>
   <div class="sides">
-    <p v-if="cut" class="note">{{ t('transfer.compare.hexCut', { size: bytes(HEX_BYTES_MAX) }) }}</p>
+    <p v-if="cut" class="note">{{ t('jobs.compare.hexCut', { size: bytes(HEX_BYTES_MAX) }) }}</p>
     <SecretsNote :secrets="secrets" />
     <p v-if="original === '' && modified === ''" class="valueless">
       <span>{{ labels.a }}</span><span>{{ labels.b }}</span>
@@ -95,7 +95,7 @@ const modified = computed({ get: () => show(texts.value[1]), set: () => undefine
       />
     </div>
     <div v-if="acls.a !== '' || acls.b !== ''" class="acls" :class="{ differ: acls.a !== acls.b }">
-      <p class="caption">{{ t('transfer.compare.acl') }}</p>
+      <p class="caption">{{ t('jobs.compare.acl') }}</p>
       <pre class="mono">{{ acls.a }}</pre>
       <pre class="mono">{{ acls.b }}</pre>
     </div>

@@ -9,14 +9,13 @@ type DescribedItem = Pick<TransferItem, 'action' | 'differences' | 'reason' | 'm
 export function useItemWhat(): (item: DescribedItem) => string {
   const { t, any } = useText();
   return ({ action, differences, reason, message, warnings = [] }) => {
-    const why =
-      reason === null ? [] : [any(`transfer.reasons.${reason}`) ?? any(`error.${reason}`) ?? message ?? reason];
+    const why = reason === null ? [] : [any(`jobs.reasons.${reason}`) ?? any(`error.${reason}`) ?? message ?? reason];
     // What was left or failed has its reason; beside a difference, a reason is one more thing to know of it.
-    const differ = differences.map((difference) => t(`transfer.differences.${difference}`));
-    const risks = warnings.map((kind) => t(`transfer.itemWarnings.${kind}`));
+    const differ = differences.map((difference) => t(`jobs.differences.${difference}`));
+    const risks = warnings.map((kind) => t(`jobs.itemWarnings.${kind}`));
     if (action !== 'leave' && action !== 'fail') return [...differ, ...why, ...risks].join(', ');
     return reason === 'exists' && differ.length > 0
-      ? t('transfer.items.differsIn', { why: why.join(), what: differ.join(', ') })
+      ? t('jobs.items.differsIn', { why: why.join(), what: differ.join(', ') })
       : why.join();
   };
 }

@@ -29,21 +29,19 @@ function useDirectWrite(): (ready: ReturnType<typeof toWriteWork>) => Promise<vo
     if (ready === null) return;
     try {
       const { jobId } = await transfers.write(ready, null, null);
-      const show = { label: t('transfer.compare.showJob'), run: (): void => activity.showJob(jobId) };
+      const show = { label: t('jobs.compare.showJob'), run: (): void => activity.showJob(jobId) };
       const end = await transfers.ended(jobId);
       const left = end === undefined ? 0 : end.counts.leave + end.counts.fail;
       if (end?.state === 'done' && left === 0) {
-        toasts.say(t('transfer.compare.applied'), 'success', show);
+        toasts.say(t('jobs.compare.applied'), 'success', show);
         return;
       }
       const [item] = left === 0 ? [] : (await transfers.items(jobId, ['leave', 'fail'], 0, 1)).items;
       const why =
-        item === undefined
-          ? (end?.failure?.message ?? t(`transfer.job.states.${end?.state ?? 'stopped'}`))
-          : what(item);
-      toasts.say(t('transfer.compare.notApplied', { why }), 'info', show);
+        item === undefined ? (end?.failure?.message ?? t(`jobs.job.states.${end?.state ?? 'stopped'}`)) : what(item);
+      toasts.say(t('jobs.compare.notApplied', { why }), 'info', show);
     } catch (thrown) {
-      toasts.fail(t('transfer.form.failed'), thrown);
+      toasts.fail(t('jobs.form.failed'), thrown);
     }
   };
 }
@@ -65,16 +63,16 @@ export function useApplyDifferences(work: Readonly<Ref<CompareWork | null>>, dif
     side?.kind === 'live' && connections.byId.get(side.connectionId)?.readOnly === false;
 
   const whyNot = (side: TransferSide | undefined): string | undefined =>
-    writable(side) ? undefined : t('transfer.compare.cannotWrite');
+    writable(side) ? undefined : t('jobs.compare.cannotWrite');
 
   const applyTicked = (to: 'a' | 'b'): void => void preview(to, checkedNodes.value[to]);
 
   /** While some differences are not listed, a checked row stands for its whole subtree. */
   function applyLabel(to: 'a' | 'b'): string {
-    const side = { side: t(`transfer.compare.${to}`) };
+    const side = { side: t(`jobs.compare.${to}`) };
     const nodes = checkedNodes.value[to];
-    if (all.value) return count('bulkEdit.compare.apply', nodes.length, side);
-    return count('bulkEdit.compare.applySubtrees', nodes.filter(({ below }) => below).length, side);
+    if (all.value) return count('selection.compare.apply', nodes.length, side);
+    return count('selection.compare.applySubtrees', nodes.filter(({ below }) => below).length, side);
   }
 
   /** Applies the highlighted difference. It is offered only while no row is checked. */

@@ -33,7 +33,7 @@ export function useDownload(): Download {
       if (work.kind !== 'export') return;
       transfers
         .download(work.file)
-        .catch((thrown: unknown) => toasts.fail(t('transfer.job.downloadFailed'), thrown, work.connectionId));
+        .catch((thrown: unknown) => toasts.fail(t('jobs.job.downloadFailed'), thrown, work.connectionId));
     },
   };
 }

@@ -38,13 +38,11 @@ export function useJobEnd(): (job: TransferJob) => Promise<void> {
     if (job?.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > meant)
       return show();
     if (job.warnings?.some(({ kind }) => kind === 'temporaryAcl') === true) return show();
-    const leftOut = meant > 0 ? [t('transfer.job.leftOut', { list: count('transfer.leftOut.ephemeral', meant) })] : [];
-    const says = [count(`transfer.job.ended.${kindOfJob(job)}`, nodesWritten(job)), ...leftOut].join(
-      t('health.sentences'),
-    );
+    const leftOut = meant > 0 ? [t('jobs.job.leftOut', { list: count('jobs.leftOut.ephemeral', meant) })] : [];
+    const says = [count(`jobs.job.ended.${kindOfJob(job)}`, nodesWritten(job)), ...leftOut].join(t('common.sentences'));
     const action = download.isOffered(job)
-      ? { label: t('transfer.job.download'), run: () => download.take(job) }
-      : { label: t('transfer.job.show'), run: show };
+      ? { label: t('jobs.job.download'), run: () => download.take(job) }
+      : { label: t('jobs.job.show'), run: show };
     toasts.say(says, 'success', action, isShown(job.work.connectionId) ? job.work.connectionId : undefined);
   };
 }

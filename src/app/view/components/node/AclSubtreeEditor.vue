@@ -81,7 +81,7 @@ const status = computed(() => {
   const parts = counts
     .filter(([name, n]) => n > 0 || name === 'changing')
     .map(([name, n]) => count(`aclEditor.summary.${name}`, n));
-  return count('aclEditor.summary.scanned', scan.result.scanned, { parts: parts.join(t('health.list')) });
+  return count('aclEditor.summary.scanned', scan.result.scanned, { parts: parts.join(t('common.list')) });
 });
 
 function exclude(groups: readonly AclChangeGroup[]): void {

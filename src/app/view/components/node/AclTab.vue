@@ -2,7 +2,12 @@
 /** The ACL tab of a znode: one table, which is either saved to the znode or applied to its whole subtree. */
 import { RotateCcw, Save } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { assessAclChange, resolveAuthEntries, risksLockout, type AclChangeMode } from '../../../../core/model/acl-change.ts';
+import {
+  assessAclChange,
+  resolveAuthEntries,
+  risksLockout,
+  type AclChangeMode,
+} from '../../../../core/model/acl-change.ts';
 import { formatAcl, type Acl } from '../../../../core/model/acl.ts';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { fromText } from '../../editor/value/text-form.ts';
@@ -86,7 +91,7 @@ const resolved = computed(() => (session.value ? resolveAuthEntries(entries.valu
 const manyLogins = computed(() => {
   const logins = (identities.value ?? []).filter((identity) => !/^(?:ip|world):/.test(identity));
   return logins.length > 1 && entries.value.some(({ id }) => id.scheme === 'auth')
-    ? t('node.acl.manyLogins', { logins: logins.join(t('health.list')) })
+    ? t('node.acl.manyLogins', { logins: logins.join(t('common.list')) })
     : '';
 });
 

@@ -80,7 +80,7 @@ const title = computed(() => {
   if (breaks !== undefined) return t('node.delete.titleLock', { ...named, who: visible(breaks.who) });
   if (only === undefined) return t('node.delete.title', named);
   const plan = preview.value;
-  if (plan === null || plan.truncated || plan.nodes === 0) return t('bulkEdit.delete.title', named);
+  if (plan === null || plan.truncated || plan.nodes === 0) return t('selection.delete.title', named);
   return count('node.delete.titleMany', plan.nodes, named);
 });
 const offersDescendants = computed(
@@ -207,7 +207,7 @@ onBeforeUnmount(() => {
       v-if="offersDescendants && phase !== 'done'"
       v-model="withDescendants"
       class="descendants"
-      :label="t('bulkEdit.delete.withDescendants')"
+      :label="t('selection.delete.withDescendants')"
       :disabled="phase === 'deleting'"
     />
     <div v-if="phase === 'counting' && !failure" class="busy" role="status">

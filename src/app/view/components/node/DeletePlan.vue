@@ -19,7 +19,7 @@ function examples(paths: readonly string[], total = paths.length): { paths: stri
 }
 
 const summary = computed(() => {
-  if (preview.nodes === 0) return t('bulkEdit.delete.nothing');
+  if (preview.nodes === 0) return t('selection.delete.nothing');
   const key = preview.unseen === preview.nodes ? 'node.delete.whatUnseen' : 'node.delete.what';
   return count(key, preview.nodes, { bytes: bytes(preview.bytes) });
 });
@@ -28,14 +28,14 @@ const warnings = computed(() => {
   const { ephemerals, unseen, staying, unrecorded = 0, maskedAcls = 0, nodes, selection } = preview;
   const { changed = [], blocked = [], missing = 0, unselected = 0, unselectedSample = [] } = selection ?? {};
   return [
-    unselected > 0 && count('bulkEdit.delete.unselected', unselected, examples(unselectedSample, unselected)),
+    unselected > 0 && count('selection.delete.unselected', unselected, examples(unselectedSample, unselected)),
     ephemerals > 0 && count('node.delete.ephemerals', ephemerals),
     unseen > 0 && count('node.delete.unseen', unseen),
-    unrecorded > 0 && nodes > 1 && count('bulkEdit.delete.unrecorded', unrecorded),
-    maskedAcls > 0 && count('bulkEdit.delete.maskedAcls', maskedAcls),
-    blocked.length > 0 && count('bulkEdit.delete.blocked', blocked.length, examples(blocked)),
-    changed.length > 0 && count('bulkEdit.delete.changed', changed.length, examples(changed)),
-    missing > 0 && count('bulkEdit.delete.missing', missing),
+    unrecorded > 0 && nodes > 1 && count('selection.delete.unrecorded', unrecorded),
+    maskedAcls > 0 && count('selection.delete.maskedAcls', maskedAcls),
+    blocked.length > 0 && count('selection.delete.blocked', blocked.length, examples(blocked)),
+    changed.length > 0 && count('selection.delete.changed', changed.length, examples(changed)),
+    missing > 0 && count('selection.delete.missing', missing),
     staying > 0 && count('node.delete.staying', staying),
   ].filter((text) => text !== false);
 });
@@ -44,7 +44,7 @@ const undoNote = computed(() => {
   const { nodes, ephemerals, unrecorded = 0, maskedAcls = 0 } = preview;
   if (ephemerals === nodes) return t('node.delete.forGood');
   if (ephemerals + unrecorded + maskedAcls < nodes) return t('node.delete.noUndo');
-  return t(nodes === 1 && unrecorded === 1 ? 'node.delete.notKept' : 'bulkEdit.delete.irreversible');
+  return t(nodes === 1 && unrecorded === 1 ? 'node.delete.notKept' : 'selection.delete.irreversible');
 });
 </script>
 

@@ -18,9 +18,9 @@ const leftCount = computed(() => report.leftCount ?? report.left.length);
     <p class="done">{{ count('node.delete.done', report.deleted) }}</p>
     <p v-if="report.cancelled">{{ t('node.delete.cancelled') }}</p>
     <p v-if="report.untouched">{{ count('node.delete.untouched', report.untouched) }}</p>
-    <p v-if="report.alreadyGone">{{ count('bulkEdit.delete.alreadyGone', report.alreadyGone) }}</p>
+    <p v-if="report.alreadyGone">{{ count('selection.delete.alreadyGone', report.alreadyGone) }}</p>
     <template v-if="report.unconfirmed">
-      <p>{{ count('bulkEdit.delete.unconfirmed', report.unconfirmed.length) }}</p>
+      <p>{{ count('selection.delete.unconfirmed', report.unconfirmed.length) }}</p>
       <ul tabindex="0">
         <li v-for="path in report.unconfirmed" :key="path" class="mono selectable">{{ visible(path) }}</li>
       </ul>

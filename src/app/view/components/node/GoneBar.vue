@@ -12,7 +12,7 @@ const { doc, access } = defineProps<{ doc: NodeDoc; access: NodeAccess }>();
 const { t } = useText();
 const recreating = ref<boolean>(false);
 const text = computed(() =>
-  t(!access.can.watch ? 'dataDir.notThere' : isDirty(doc) ? 'node.banner.deletedEdited' : 'node.banner.deleted'),
+  t(!access.can.watch ? 'file.notThere' : isDirty(doc) ? 'node.banner.deletedEdited' : 'node.banner.deleted'),
 );
 </script>
 

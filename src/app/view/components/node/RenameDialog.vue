@@ -131,7 +131,7 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <button type="submit" form="rename-node" hidden />
       <Button variant="primary" :busy="busy" :disabled="!ready" @click="submit">{{
-        t(preview?.atOnce === false ? 'transfer.form.start.preview' : 'rename.submit')
+        t(preview?.atOnce === false ? 'jobs.form.start.preview' : 'rename.submit')
       }}</Button>
     </template>
   </Dialog>

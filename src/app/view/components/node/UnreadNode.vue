@@ -38,7 +38,7 @@ const doubtOf = usePasswordDoubt();
     <Button
       v-if="!connections.byId.get(connectionId)?.source"
       @click="dialogs.open({ kind: 'openFile', file: null })"
-      >{{ t('dataDir.lookBack') }}</Button
+      >{{ t('file.lookBack') }}</Button
     >
     <Button @click="emit('retry')">{{ t('common.retry') }}</Button>
   </EmptyState>

@@ -8,7 +8,7 @@ export function usePasswordDoubt(): (connectionId: string) => string {
   const { t } = useText();
   const credentials = useCredentialsStore();
   return (connectionId) => {
-    const users = credentials.digestUsersOf(connectionId).join(t('health.list'));
+    const users = credentials.digestUsersOf(connectionId).join(t('common.list'));
     return users === '' ? '' : t('node.denied.password', { users });
   };
 }

@@ -112,7 +112,7 @@ whileOnScreen(
       </table>
     </div>
     <Waiting v-else-if="view.busy" :text="t('panels.clusterPanel.asking')" />
-    <EmptyState v-else-if="!view.failure" compact :icon="ServerOff" :title="t('health.verdict.unknown')" />
+    <EmptyState v-else-if="!view.failure" compact :icon="ServerOff" :title="t('status.verdict.unknown')" />
   </section>
 </template>
 

@@ -63,7 +63,7 @@ const latency = computed(() => {
   };
 });
 const why = computed(
-  () => local.value?.downReason ?? explainFailure(state.value, server) ?? t(`health.state.${state.value}`),
+  () => local.value?.downReason ?? explainFailure(state.value, server) ?? t(`status.state.${state.value}`),
 );
 const synced = computed(() =>
   server.syncedFollowers === null ? undefined : count('panels.clusterPanel.synced', server.syncedFollowers),
@@ -81,7 +81,7 @@ const refused = computed(() =>
         <span
           class="light"
           :class="[reach, { rests, degraded: server.role === 'read-only' }]"
-          :title="t(`health.state.${state}`)"
+          :title="t(`status.state.${state}`)"
         />
         <span class="mono selectable truncate" :title="server.server">{{ server.server }}</span>
         <span v-if="answers && outliers.size > 0" class="mark" :title="odd"
@@ -93,7 +93,7 @@ const refused = computed(() =>
         <Menu v-if="local" :items="local.menu">
           <IconButton size="small" :icon="Ellipsis" :label="local.menuLabel" />
         </Menu>
-        <span class="sr-only">{{ t(`health.state.${state}`) }}</span>
+        <span class="sr-only">{{ t(`status.state.${state}`) }}</span>
       </span>
     </th>
     <template v-if="answers">

@@ -25,11 +25,11 @@ async function run(work: () => Promise<void>): Promise<void> {
     <p class="selectable">
       {{ t('panels.clusterPanel.news.differs') }}
       <template v-if="news.added.length > 0">{{
-        t('panels.clusterPanel.news.added', { servers: news.added.join(t('health.list')) })
+        t('panels.clusterPanel.news.added', { servers: news.added.join(t('common.list')) })
       }}</template>
       {{ ' ' }}
       <template v-if="news.removed.length > 0">{{
-        t('panels.clusterPanel.news.removed', { servers: news.removed.join(t('health.list')) })
+        t('panels.clusterPanel.news.removed', { servers: news.removed.join(t('common.list')) })
       }}</template>
     </p>
     <Button size="small" :busy="busy" @click="run(takeOver)">{{ t('panels.clusterPanel.news.takeOver') }}</Button>

@@ -36,7 +36,7 @@ export function useEnsembleNews(connectionId: () => string): EnsembleNewsUse {
     const names = news.value?.unknownNames ?? [];
     return names.length === 0
       ? ''
-      : count('panels.clusterPanel.news.unknown', names.length, { names: names.join(t('health.list')) });
+      : count('panels.clusterPanel.news.unknown', names.length, { names: names.join(t('common.list')) });
   });
 
   async function enterAddresses(): Promise<void> {

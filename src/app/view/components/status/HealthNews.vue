@@ -23,11 +23,11 @@ const now = computed<ReadonlyMap<string, string>>(() => {
   const out = new Map<string, string>();
   for (const lab of listLocalEnsembles()) {
     const view = health.ofLab(lab);
-    if (view !== null) out.set(lab.profileId, t('health.news', { name: lab.name, text: line(view) }));
+    if (view !== null) out.set(lab.profileId, t('status.news', { name: lab.name, text: line(view) }));
   }
   for (const { connectionId, profileId, name } of connections.list) {
     const view = health.of(connectionId);
-    if (view !== null) out.set(profileId, t('health.news', { name, text: line({ ...view, oldSinceMs: null }) }));
+    if (view !== null) out.set(profileId, t('status.news', { name, text: line({ ...view, oldSinceMs: null }) }));
   }
   return out;
 });
@@ -38,7 +38,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 function tell(): void {
   const changed = [...now.value].filter(([id, text]) => said.has(id) && said.get(id) !== text);
   said = new Map([...said, ...now.value]);
-  if (changed.length > 0) news.value = changed.map(([, text]) => text).join(t('health.sentences'));
+  if (changed.length > 0) news.value = changed.map(([, text]) => text).join(t('common.sentences'));
 }
 
 watch(

@@ -60,34 +60,34 @@ export function useHealthText(): HealthText {
 
   function verdict(health: EnsembleHealth): string {
     const { verdict: key, weighed, more } = health;
-    if (weighed && (key === 'brittle' || key === 'last')) return t(`health.weighed.${key}`, paramsOf(health));
-    return count(`health.verdict.${key}`, more, paramsOf(health));
+    if (weighed && (key === 'brittle' || key === 'last')) return t(`status.weighed.${key}`, paramsOf(health));
+    return count(`status.verdict.${key}`, more, paramsOf(health));
   }
 
   const notesOf = ({ notes }: EnsembleHealth): string[] =>
     notes.map(({ kind, servers }) =>
-      count(`health.note.${kind}`, servers.length, { servers: servers.join(t('health.list')) }),
+      count(`status.note.${kind}`, servers.length, { servers: servers.join(t('common.list')) }),
     );
 
   const dated = (text: string, { oldSinceMs }: HealthView): string =>
-    oldSinceMs === null ? text : t('health.asOf', { text, time: time(oldSinceMs) });
+    oldSinceMs === null ? text : t('status.asOf', { text, time: time(oldSinceMs) });
 
   const healthy = ({ health, observers }: HealthView): string =>
     observers === 0
-      ? t('health.healthy', paramsOf(health))
-      : count('health.healthyObserved', observers, paramsOf(health));
+      ? t('status.healthy', paramsOf(health))
+      : count('status.healthyObserved', observers, paramsOf(health));
 
   function alarmCount({ alarms }: HealthView): string[] {
     const { length } = alarms.filter(({ isInVerdict }) => !isInVerdict);
-    return length === 0 ? [] : [count('health.alarms.count', length)];
+    return length === 0 ? [] : [count('status.alarmCount', length)];
   }
 
   function line(view: HealthView): string {
     const { health, observers } = view;
-    const observing = observers === 0 ? [] : [count('health.observers', observers)];
+    const observing = observers === 0 ? [] : [count('status.observers', observers)];
     const [note] = WHOLE.has(health.verdict) ? [...notesOf(health), ...observing] : [];
     return dated(
-      [verdict(health), ...(note === undefined ? [] : [note]), ...alarmCount(view)].join(t('health.between')),
+      [verdict(health), ...(note === undefined ? [] : [note]), ...alarmCount(view)].join(t('common.between')),
       view,
     );
   }
@@ -95,18 +95,18 @@ export function useHealthText(): HealthText {
   return {
     brief({ health }) {
       const key = BRIEF[health.verdict];
-      return key === null ? '' : t(`health.brief.${key}`, paramsOf(health));
+      return key === null ? '' : t(`status.brief.${key}`, paramsOf(health));
     },
     line,
     judgement: (view) =>
       view.health.verdict === 'all' && view.tone === 'good' ? dated(healthy(view), view) : line(view),
     notesOf,
     full: (view) =>
-      dated([verdict(view.health), ...notesOf(view.health), ...alarmCount(view)].join(t('health.sentences')), view),
+      dated([verdict(view.health), ...notesOf(view.health), ...alarmCount(view)].join(t('common.sentences')), view),
     explainFailure(state, { server, refused, failure }) {
       if (state === 'unknown')
-        return t(refused.includes('srvr') ? 'health.silence.refused' : 'health.silence.unparsed');
-      if (state === 'unresponsive' || state === 'closing') return t(`health.silence.${state}`);
+        return t(refused.includes('srvr') ? 'status.silence.refused' : 'status.silence.unparsed');
+      if (state === 'unresponsive' || state === 'closing') return t(`status.silence.${state}`);
       if (failure === null) return null;
       // The general text and hint for this code describe a user's request, not a status poll.
       if (failure.code === 'ConnectionLoss') return cause(failure.message.replace(`${server}: `, ''));

@@ -13,7 +13,7 @@ const leaving = useLeavingStore();
 
 const lists = computed(() => {
   const { edits, dialog, jobs, ephemerals } = losses;
-  const named = jobs.map((job) => `${t(`transfer.kinds.${kindOfJob(job)}`)} ${pathsOfJob(job)}`);
+  const named = jobs.map((job) => `${t(`jobs.kinds.${kindOfJob(job)}`)} ${pathsOfJob(job)}`);
   return [
     { id: 'edits', title: count('workbench.ending.edits', edits.length), names: edits, all: edits.length },
     { id: 'dialog', title: t('desktop.dialog'), names: [], all: dialog ? 1 : 0 },

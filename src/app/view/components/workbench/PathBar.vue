@@ -101,7 +101,7 @@ useCommand(
     />
     <IconButton
       :icon="Star"
-      :label="t('search.favourite')"
+      :label="t('workbench.favourite')"
       :pressed="isFavourite"
       :disabled="path === null"
       @click="toggleFavourite"

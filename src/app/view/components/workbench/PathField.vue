@@ -197,7 +197,7 @@ defineExpose({ focus: () => input.value?.focus() });
         :aria-controls="`${id}-list`"
         :aria-activedescendant="chosen === -1 ? undefined : `${id}-${chosen}`"
         :aria-invalid="problem ? true : undefined"
-        :placeholder="t(keep ? 'workbench.pathPlaceholder' : 'search.pathOrName')"
+        :placeholder="t(keep ? 'workbench.pathPlaceholder' : 'workbench.pathOrName')"
         @input="edited = true"
         @focus="onFocus"
         @blur="onBlur"
@@ -208,7 +208,7 @@ defineExpose({ focus: () => input.value?.focus() });
     <div v-if="open || problem" class="popup">
       <p v-if="problem" class="note problem" role="alert">{{ t('workbench.pathInvalid', { why: problem }) }}</p>
       <p v-if="!edited && choices.length > 0" class="caption">
-        {{ t(favourites.length > 0 ? 'search.favouritesAndRecent' : 'workbench.recentPaths') }}
+        {{ t(favourites.length > 0 ? 'workbench.favouritesAndRecent' : 'workbench.recentPaths') }}
       </p>
       <ul :id="`${id}-list`" ref="listbox" role="listbox" :aria-label="label">
         <li
@@ -229,7 +229,7 @@ defineExpose({ focus: () => input.value?.focus() });
             class="sign"
             :size="12"
             role="img"
-            :aria-label="t('search.favourite')"
+            :aria-label="t('workbench.favourite')"
           />
         </li>
       </ul>

@@ -11,7 +11,7 @@ const { t } = useText();
 
 <template>
   <Banner :icon="TriangleAlert" tone="warning">
-    <strong>{{ t('workbench.productionAliasTitle', { name: visible(savedAs) }) }}{{ t('health.sentences') }}</strong>
+    <strong>{{ t('workbench.productionAliasTitle', { name: visible(savedAs) }) }}{{ t('common.sentences') }}</strong>
     {{ t('workbench.productionAliasText') }}
   </Banner>
 </template>

@@ -12,7 +12,7 @@ const transfers = useTransfersStore();
 
 <template>
   <button v-if="transfers.running > 0" type="button" class="running" @click="activity.showJob(null)">
-    <Spinner :size="10" />{{ count('transfer.running', transfers.running) }}
+    <Spinner :size="10" />{{ count('jobs.running', transfers.running) }}
   </button>
 </template>
 

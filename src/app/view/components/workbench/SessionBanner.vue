@@ -73,8 +73,8 @@ const lostText = computed(() => {
   const more = all > LOST_SHOWN_MAX ? [count('common.andMore', all - LOST_SHOWN_MAX)] : [];
   return (
     count('workbench.expiredLost', all, {
-      paths: [...first.slice(0, LOST_SHOWN_MAX).map(visible), ...more].join(t('health.list')),
-    }) + t('health.sentences')
+      paths: [...first.slice(0, LOST_SHOWN_MAX).map(visible), ...more].join(t('common.list')),
+    }) + t('common.sentences')
   );
 });
 
@@ -186,13 +186,13 @@ useCommand(
 
 <template>
   <Banner v-if="banner" :icon="banner.icon" :tone="banner.tone">
-    <strong>{{ banner.title }}{{ outdated || chrootMissing ? t('health.sentences') : '' }}</strong>
+    <strong>{{ banner.title }}{{ outdated || chrootMissing ? t('common.sentences') : '' }}</strong>
     {{ ' ' }}
     <span v-if="!outdated && !chrootMissing" class="aside">{{
       t('workbench.since', { time: time(connection.sinceMs) })
     }}</span>
     <!-- Said by itself to those who hear the window (HealthNews).
-    --><strong v-if="ensemble" aria-hidden="true">{{ ensemble }}{{ t('health.sentences') }}</strong
+    --><strong v-if="ensemble" aria-hidden="true">{{ ensemble }}{{ t('common.sentences') }}</strong
     >{{ banner.text }}
     <template #actions>
       <Button

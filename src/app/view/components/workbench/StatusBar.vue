@@ -48,7 +48,7 @@ const traffic = computed(() => {
   return [
     t('workbench.traffic', { out: bytes(bytesOut), in: bytes(bytesIn) }),
     count('workbench.watches', connection.load.watches),
-  ].join(t('health.list'));
+  ].join(t('common.list'));
 });
 
 async function copySession(): Promise<void> {

@@ -142,11 +142,11 @@ function onKey(event: KeyboardEvent): void {
       :class="{ active: activity.shown }"
       :aria-label="
         transfers.running > 0
-          ? `${t('transfer.openPage')}: ${count('transfer.running', transfers.running)}`
-          : t('transfer.openPage')
+          ? `${t('jobs.openPage')}: ${count('jobs.running', transfers.running)}`
+          : t('jobs.openPage')
       "
       :aria-current="activity.shown ? 'page' : undefined"
-      :title="t('transfer.openPage')"
+      :title="t('jobs.openPage')"
       @click="activity.show(transfers.list.length > 0)"
     >
       <History :size="15" aria-hidden="true" />

@@ -35,7 +35,7 @@ const rows = computed((): (Count & { tab: ViewTab; name: string; icon: Component
 </script>
 
 <template>
-  <nav v-if="rows.length > 0" class="views" :aria-label="t('overview.views')">
+  <nav v-if="rows.length > 0" class="views" :aria-label="t('workbench.views')">
     <button
       v-for="{ tab, name, icon, keys, figure, note, troubled } in rows"
       :key="tab"

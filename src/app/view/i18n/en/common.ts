@@ -42,4 +42,9 @@ export const common = {
   typeName: 'Type “{name}” to confirm: {connection} is a production ensemble',
   notCopied: 'Not copied: the browser does not let this page write to the clipboard.',
   andMore: 'and {n} more',
+  list: ', ',
+  sentences: '. ',
+  between: '; ',
+  copyAsCommand: 'Copy as command',
+  copiedWithFile: 'Copied. The value is long, so the command names a file: save the value under that name.',
 };

@@ -22,4 +22,8 @@ export const file = {
   noAclsTitle: 'No ACLs',
   noAclsText: 'This file was made without the ACLs of its nodes.',
   noTarget: 'No ensemble is open that may be written to: open a connection first.',
+  notThere: 'This node is not there at the chosen moment. What you see is from the moment shown before.',
+  lookBack: 'Look for it in a server’s files…',
+  folderHint: 'Or a folder, by its absolute path, such as /var/lib/zookeeper.',
+  chooseFolder: 'Folder…',
 };

@@ -62,9 +62,7 @@ export const health = {
     'Healthy: {up} of {all} servers that vote are up, and 1 observer | Healthy: {up} of {all} servers that vote are up, and {n} observers',
   observers: 'plus 1 observer | plus {n} observers',
   healthy: 'Healthy: {up} of {all} servers are up',
-  between: '; ',
-  sentences: '. ',
-  list: ', ',
   asOf: '{text} (at {time})',
   news: '{name}: {text}',
+  alarmCount: '1 alarm | {n} alarms',
 };

@@ -1,40 +1,27 @@
-/** All English messages. Each area has a file; the other languages have the same files and keys. */
+/** The English messages of the app. Each area has a file; the other languages have the same files and keys. */
 
 import { access } from './access.ts';
 import { aclEditor } from './acl-editor.ts';
 import { command } from './commands.ts';
 import { common } from './common.ts';
-import { comparisons } from '../../../../features/comparisons/view/en.ts';
-import { configuration } from '../../../../features/configuration/view/en.ts';
 import { connection } from './connection.ts';
-import { consolePanel } from '../../../../features/console/view/en.ts';
-import { finding, locks, services } from '../../../../features/coordination/view/en.ts';
-import { dataDir } from '../../../../features/data-dir/view/en.ts';
 import { desktop } from './desktop.ts';
 import { error, hint, layer, reason } from './failures.ts';
 import { file } from './files.ts';
+import { filter } from './filter.ts';
 import { health } from './health.ts';
 import { editorMenu, help } from './help.ts';
 import { history } from './history.ts';
-import { lab } from '../../../../features/local-ensemble/view/en.ts';
-import { lens } from '../../../../features/lenses/view/en.ts';
 import { login } from './login.ts';
-import { many } from '../../../../features/bulk-edit/view/en.ts';
-import { monitoring } from '../../../../features/health/view/en.ts';
 import { node } from './node.ts';
-import { overview } from '../../../../features/overview/view/en.ts';
 import { panels } from './panels.ts';
 import { keeping } from './keeping.ts';
-import { practice } from '../../../../features/playground/view/en.ts';
 import { question } from './question.ts';
 import { review } from './review.ts';
 import { rename } from './rename.ts';
-import { search, walk } from '../../../../features/search/view/en.ts';
-import { sessions } from '../../../../features/sessions/view/en.ts';
+import { selection } from './selection.ts';
 import { settings } from './settings.ts';
 import { sharing } from './sharing.ts';
-import { quota, space } from '../../../../features/search/view/messages/space-en.ts';
-import { stage } from '../../../../features/lab/view/en.ts';
 import { start } from './start.ts';
 import { transfer } from './jobs.ts';
 import { tree } from './tree.ts';
@@ -48,49 +35,33 @@ export const en = {
   aclEditor,
   command,
   common,
-  comparisons,
-  configuration,
   connection,
-  console: consolePanel,
-  dataDir,
   desktop,
   editorMenu,
   error,
   file,
-  finding,
-  health: { ...health, ...monitoring },
+  filter,
   help,
   hint,
   history,
+  jobs: transfer,
   passwords: keeping,
-  localEnsemble: lab,
   layer,
-  lenses: lens,
-  locks,
   login,
-  bulkEdit: many,
   node,
-  overview,
   panels,
-  playground: practice,
   question,
-  quotas: quota,
   reason,
   rename,
   review,
-  search,
-  services,
-  sessions,
+  selection,
   settings,
   sharing,
-  space,
-  lab: stage,
   start,
-  transfer,
+  status: health,
   tree,
   value,
   view,
-  walk,
   word,
   workbench,
 };

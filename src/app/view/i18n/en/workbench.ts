@@ -103,4 +103,8 @@ export const workbench = {
   reconnectNow: 'Try now',
   mainMenu: 'Menu',
   ownSession: 'Your session',
+  favourite: 'Favourite',
+  pathOrName: 'Type a path such as /config, or a name',
+  favouritesAndRecent: 'Favourites, and recently opened',
+  views: 'Views',
 };

@@ -44,4 +44,9 @@ export const common: Same<typeof en> = {
   typeName: '{connection} 是生产环境，请输入“{name}”以确认',
   notCopied: '未复制：浏览器不允许此页面写入剪贴板。',
   andMore: '另有 {n} 个',
+  list: '、',
+  sentences: '。',
+  between: '；',
+  copyAsCommand: '复制为命令',
+  copiedWithFile: '已复制。值较长，命令中引用了一个文件：请将值保存为该文件名。',
 };

@@ -25,4 +25,8 @@ export const file: Same<typeof en> = {
   noAclsTitle: '没有 ACL',
   noAclsText: '此文件导出时未包含节点的 ACL。',
   noTarget: '没有已打开且可写入的集群：请先打开一个连接。',
+  notThere: '所选时刻不存在此节点。当前显示的是先前所选时刻的内容。',
+  lookBack: '在服务器的数据文件中查找…',
+  folderHint: '也可以填文件夹的绝对路径，例如 /var/lib/zookeeper。',
+  chooseFolder: '文件夹…',
 };

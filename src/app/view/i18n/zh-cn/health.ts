@@ -66,9 +66,7 @@ export const health: Same<typeof en> = {
   healthyObserved: '健康：{up}/{all} 台有投票权的服务器正常，另有 {n} 台 observer',
   observers: '另有 {n} 台 observer',
   healthy: '健康：{up}/{all} 台服务器正常',
-  between: '；',
-  sentences: '。',
-  list: '、',
   asOf: '{text}（{time}）',
   news: '{name}：{text}',
+  alarmCount: '{n} 个告警',
 };

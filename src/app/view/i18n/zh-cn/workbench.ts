@@ -105,4 +105,8 @@ export const workbench: Same<typeof en> = {
   reconnectNow: '立即重试',
   mainMenu: '菜单',
   ownSession: '您的会话',
+  favourite: '收藏',
+  pathOrName: '输入路径（如 /config）或名称',
+  favouritesAndRecent: '收藏与最近打开',
+  views: '视图',
 };

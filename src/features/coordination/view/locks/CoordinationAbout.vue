@@ -27,31 +27,39 @@ const isLive = computed(
 const places = computed(() => {
   const all = facts.value.report?.places ?? [];
   return [...all.slice(0, PLACES_SHOWN).map(visible), ...(all.length > PLACES_SHOWN ? ['…'] : [])].join(
-    t('health.list'),
+    t('common.list'),
   );
 });
 </script>
 
 <template>
   <template v-if="facts.search">
-    <span>{{ t('locks.below', { path: facts.search.path }) }}</span>
-    <span>{{ t('locks.searching', { nodes: number(facts.search.nodes), found: number(facts.search.found) }) }}</span>
-    <button type="button" class="link" @click="store.stopSearch(connectionId)">{{ t('locks.stop') }}</button>
+    <span>{{ t('coordination.locks.below', { path: facts.search.path }) }}</span>
+    <span>{{
+      t('coordination.locks.searching', { nodes: number(facts.search.nodes), found: number(facts.search.found) })
+    }}</span>
+    <button type="button" class="link" @click="store.stopSearch(connectionId)">
+      {{ t('coordination.locks.stop') }}
+    </button>
   </template>
   <template v-else-if="facts.report">
-    <span>{{ isLive ? t('locks.live') : t('locks.asOf', { time: time(facts.report.atMs) }) }}</span>
-    <span v-if="facts.searched !== null">{{ t('locks.searched', { path: facts.searched }) }}</span>
-    <span v-else-if="facts.report.coverage === 'tree'">{{ count('locks.wholeTree', facts.report.requests) }}</span>
-    <span v-else-if="places === ''">{{ t('locks.noPlaces') }}</span>
-    <span v-else>{{ count('locks.places', facts.report.requests, { places }) }}</span>
-    <span v-if="facts.report.unreadableTotal > 0" :title="facts.report.unreadable.map(visible).join('\n')">{{
-      count('locks.unreadable', facts.report.unreadableTotal)
+    <span>{{
+      isLive ? t('coordination.locks.live') : t('coordination.locks.asOf', { time: time(facts.report.atMs) })
     }}</span>
-    <span v-if="facts.report.coverage === 'ephemerals'">{{ t('locks.allEphemerals') }}</span>
-    <span v-else-if="facts.report.more || facts.report.coverage === 'partial'">{{ t('locks.more') }}</span>
+    <span v-if="facts.searched !== null">{{ t('coordination.locks.searched', { path: facts.searched }) }}</span>
+    <span v-else-if="facts.report.coverage === 'tree'">{{
+      count('coordination.locks.wholeTree', facts.report.requests)
+    }}</span>
+    <span v-else-if="places === ''">{{ t('coordination.locks.noPlaces') }}</span>
+    <span v-else>{{ count('coordination.locks.places', facts.report.requests, { places }) }}</span>
+    <span v-if="facts.report.unreadableTotal > 0" :title="facts.report.unreadable.map(visible).join('\n')">{{
+      count('coordination.locks.unreadable', facts.report.unreadableTotal)
+    }}</span>
+    <span v-if="facts.report.coverage === 'ephemerals'">{{ t('coordination.locks.allEphemerals') }}</span>
+    <span v-else-if="facts.report.more || facts.report.coverage === 'partial'">{{ t('coordination.locks.more') }}</span>
     <button v-if="facts.searched !== null" type="button" class="link" @click="store.leaveSearch(connectionId)">
-      {{ t('locks.back') }}
+      {{ t('coordination.locks.back') }}
     </button>
-    <button type="button" class="link" @click="emit('further')">{{ t('locks.further') }}</button>
+    <button type="button" class="link" @click="emit('further')">{{ t('coordination.locks.further') }}</button>
   </template>
 </template>

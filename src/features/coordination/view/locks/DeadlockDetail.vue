@@ -39,7 +39,7 @@ const named = (path: string): string => visible(lockName(path, places));
 </script>
 
 <template>
-  <SideDetail :title="t('locks.ring.title')" @close="emit('close')">
+  <SideDetail :title="t('coordination.locks.ring.title')" @close="emit('close')">
     <ol>
       <li v-for="link in ring" :key="link.path">
         <p>
@@ -48,23 +48,23 @@ const named = (path: string): string => visible(lockName(path, places));
           <span class="mono machine">{{ machineOf(link.holder) }}</span>
         </p>
         <button type="button" class="holds" @click="workbench.openNode(connectionId, link.path)">
-          {{ t('locks.ring.holds', { path: named(link.path) }) }}
+          {{ t('coordination.locks.ring.holds', { path: named(link.path) }) }}
         </button>
         <button type="button" class="wants" @click="workbench.openNode(connectionId, link.next)">
-          {{ t('locks.ring.waitsFor', { path: named(link.next) }) }}
+          {{ t('coordination.locks.ring.waitsFor', { path: named(link.next) }) }}
         </button>
       </li>
     </ol>
-    <DetailPart :title="t('locks.ring.toEnd')">
-      <p class="text">{{ t('locks.ring.howToEnd') }}</p>
+    <DetailPart :title="t('coordination.locks.ring.toEnd')">
+      <p class="text">{{ t('coordination.locks.ring.howToEnd') }}</p>
       <div class="buttons">
         <Button v-for="link in ring" :key="link.path" size="small" @click="emit('show', link.path)">
-          {{ t('locks.ring.showLock', { name: named(link.path) }) }}
+          {{ t('coordination.locks.ring.showLock', { name: named(link.path) }) }}
         </Button>
       </div>
     </DetailPart>
-    <DetailPart :title="t('locks.ring.again')"
-      ><p class="text">{{ t('locks.ring.howNotAgain') }}</p></DetailPart
+    <DetailPart :title="t('coordination.locks.ring.again')"
+      ><p class="text">{{ t('coordination.locks.ring.howNotAgain') }}</p></DetailPart
     >
   </SideDetail>
 </template>

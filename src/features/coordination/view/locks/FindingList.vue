@@ -35,14 +35,14 @@ function repair(finding: Finding): void {
 </script>
 
 <template>
-  <ul class="findings" :aria-label="t('locks.findings')">
+  <ul class="findings" :aria-label="t('coordination.locks.findings')">
     <FindingRow
       v-for="finding in findings.slice(0, most)"
       :key="`${finding.code} ${JSON.stringify(finding.paths)} ${finding.subject.kind === 'node' ? finding.subject.path : ''}`"
       :tone="finding.tone"
       :confidence="finding.confidence"
       v-bind="textOf(finding, places, nowMs)"
-      :repair="t(deletes(finding) ? 'finding.repair.delete' : 'finding.repair.open')"
+      :repair="t(deletes(finding) ? 'coordination.finding.repair.delete' : 'coordination.finding.repair.open')"
       @repair="repair(finding)"
     />
     <li v-if="findings.length > most">

@@ -43,27 +43,35 @@ const holder = computed(() => lock.value.holders[0] ?? null);
 const heading = computed(() =>
   t(
     lock.value.kind === 'queue'
-      ? 'locks.detail.items'
+      ? 'coordination.locks.detail.items'
       : groupOf(lock.value) === 'others'
-        ? 'locks.detail.members'
-        : 'locks.detail.queue',
+        ? 'coordination.locks.detail.members'
+        : 'coordination.locks.detail.queue',
   ),
 );
 const facts = computed(() => [
   ...(lock.value.usualMs === null
     ? []
-    : [{ label: t('locks.detail.usually'), text: t('locks.detail.usual', { time: span(lock.value.usualMs) }) }]),
-  ...(lock.value.untilMs === null ? [] : [{ label: t('locks.detail.until'), text: dateTime(lock.value.untilMs) }]),
-  ...(lock.value.madeBy === null ? [] : [{ label: t('locks.detail.madeBy'), text: lock.value.madeBy }]),
+    : [
+        {
+          label: t('coordination.locks.detail.usually'),
+          text: t('coordination.locks.detail.usual', { time: span(lock.value.usualMs) }),
+        },
+      ]),
+  ...(lock.value.untilMs === null
+    ? []
+    : [{ label: t('coordination.locks.detail.until'), text: dateTime(lock.value.untilMs) }]),
+  ...(lock.value.madeBy === null ? [] : [{ label: t('coordination.locks.detail.madeBy'), text: lock.value.madeBy }]),
 ]);
 const canBreak = computed(() => access.value.can.write && isBreakable(lock.value));
 const consequence = computed(() => {
   const [next] = lock.value.waiting;
   const who = holder.value === null ? '' : nameOf(holder.value);
-  if (lock.value.kind === 'readWriteLock' && lock.value.holdersTotal > 1) return t('locks.detail.breakReader', { who });
+  if (lock.value.kind === 'readWriteLock' && lock.value.holdersTotal > 1)
+    return t('coordination.locks.detail.breakReader', { who });
   return next === undefined
-    ? t('locks.detail.breakNone', { who })
-    : t('locks.detail.breakNext', { who, next: nameOf(next) });
+    ? t('coordination.locks.detail.breakNone', { who })
+    : t('coordination.locks.detail.breakNext', { who, next: nameOf(next) });
 });
 
 const open = (path: string): void => workbench.openNode(connectionId, path);
@@ -91,18 +99,18 @@ function breakIt(): void {
         @open="open"
         @client="sessions.show(connectionId, $event)"
     /></DetailPart>
-    <DetailPart v-if="facts.length > 0" :title="t('locks.detail.about')" :facts="facts" />
-    <DetailPart v-if="lock.product" :title="t('locks.detail.product', { name: lock.product.name })">
-      <p class="consequence">{{ t('locks.detail.productText') }}</p>
+    <DetailPart v-if="facts.length > 0" :title="t('coordination.locks.detail.about')" :facts="facts" />
+    <DetailPart v-if="lock.product" :title="t('coordination.locks.detail.product', { name: lock.product.name })">
+      <p class="consequence">{{ t('coordination.locks.detail.productText') }}</p>
       <Button size="small" @click="lenses.show(connectionId, lock.product)">{{
         t('lenses.open', { name: lock.product.name })
       }}</Button>
     </DetailPart>
-    <DetailPart v-else-if="lock.confidence !== 'confirmed'" :title="t('locks.column.kind')">
-      <p>{{ t(`locks.kind.${lock.kind}`) }}<ConfidenceBadge :confidence="lock.confidence" /></p>
-      <p class="consequence">{{ t('locks.detail.inferred') }}</p>
+    <DetailPart v-else-if="lock.confidence !== 'confirmed'" :title="t('coordination.locks.column.kind')">
+      <p>{{ t(`coordination.locks.kind.${lock.kind}`) }}<ConfidenceBadge :confidence="lock.confidence" /></p>
+      <p class="consequence">{{ t('coordination.locks.detail.inferred') }}</p>
     </DetailPart>
-    <DetailPart v-if="canBreak" :title="t('locks.detail.ifUrgent')">
+    <DetailPart v-if="canBreak" :title="t('coordination.locks.detail.ifUrgent')">
       <p class="consequence">{{ consequence }}</p>
       <div class="buttons">
         <Button
@@ -111,7 +119,7 @@ function breakIt(): void {
           :disabled="!access.canWrite"
           :title="access.whyReadOnly"
           @click="breakIt"
-          >{{ t('locks.detail.break') }}</Button
+          >{{ t('coordination.locks.detail.break') }}</Button
         >
         <AllowWrites :connection-id="connectionId" />
       </div>

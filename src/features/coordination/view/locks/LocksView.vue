@@ -56,14 +56,14 @@ const ring = computed(() =>
 const shown = computed(() => all.value.find(({ path }) => path === selected.value));
 
 const title = computed(() => {
-  if (facts.value.report === null) return t('locks.title.reading');
-  if (all.value.length === 0) return t(`locks.title.${whyNone(facts.value)}`);
+  if (facts.value.report === null) return t('coordination.locks.title.reading');
+  if (all.value.length === 0) return t(`coordination.locks.title.${whyNone(facts.value)}`);
   const locks = all.value.filter((one) => groupOf(one) === 'locks');
-  if (locks.length === 0) return t('locks.title.others');
-  const held = count('locks.title.held', locks.filter(({ holdersTotal }) => holdersTotal > 0).length);
+  if (locks.length === 0) return t('coordination.locks.title.others');
+  const held = count('coordination.locks.title.held', locks.filter(({ holdersTotal }) => holdersTotal > 0).length);
   const waiting = locks.reduce((sum, { waitingTotal }) => sum + waitingTotal, 0);
-  const found = waiting === 0 ? held : count('locks.title.waits', waiting, { held });
-  return facts.value.report.more ? t('locks.title.atLeast', { found }) : found;
+  const found = waiting === 0 ? held : count('coordination.locks.title.waits', waiting, { held });
+  return facts.value.report.more ? t('coordination.locks.title.atLeast', { found }) : found;
 });
 
 const isGone = ({ holders }: Coordination): boolean => holders[0]?.connected === false;
@@ -77,18 +77,18 @@ function holderText(one: Coordination): string {
     limit,
   } = one;
   if (kind === 'queue' && holdersTotal === 0) return '';
-  if (holder === undefined) return t('locks.free');
+  if (holder === undefined) return t('coordination.locks.free');
   const who = visible(nameOf(holder));
-  if (isGone(one)) return t('locks.gone', { who });
-  if (isStuck(one)) return t('locks.deadlock', { who });
+  if (isGone(one)) return t('coordination.locks.gone', { who });
+  if (isStuck(one)) return t('coordination.locks.deadlock', { who });
   if (kind === 'semaphore' && limit !== null && limit > 1)
-    return t('locks.taken', { n: number(holdersTotal), limit: number(limit) });
+    return t('coordination.locks.taken', { n: number(holdersTotal), limit: number(limit) });
   if (holdersTotal === 1) return who;
-  return count(holder.mode === 'read' ? 'locks.readers' : 'locks.members', holdersTotal);
+  return count(holder.mode === 'read' ? 'coordination.locks.readers' : 'coordination.locks.members', holdersTotal);
 }
 function machineText({ holders }: Coordination): string {
   const machines = new Set(holders.map(machineOf).filter((machine) => machine !== ''));
-  return machines.size > 1 ? count('locks.machines', machines.size) : ([...machines][0] ?? '');
+  return machines.size > 1 ? count('coordination.locks.machines', machines.size) : ([...machines][0] ?? '');
 }
 const heldMs = ({ holders, kind }: Coordination): number =>
   holders[0]?.sinceMs == null || kind === 'queue' ? -1 : nowMs.value - holders[0].sinceMs;
@@ -97,22 +97,22 @@ const spanText = (ms: number): string => (ms < 0 ? '' : span(ms));
 const columns = computed((): Column<Coordination>[] => [
   {
     key: 'path',
-    label: t('locks.column.path'),
+    label: t('coordination.locks.column.path'),
     width: 'minmax(110px, 2fr)',
     mono: true,
     compare: (a, b) => (a.path < b.path ? -1 : 1),
   },
   {
     key: 'kind',
-    label: t('locks.column.kind'),
+    label: t('coordination.locks.column.kind'),
     width: '76px',
     spare: true,
-    text: ({ kind }) => t(`locks.kind.${kind}`),
+    text: ({ kind }) => t(`coordination.locks.kind.${kind}`),
   },
-  { key: 'holder', label: t('locks.column.holder'), width: 'minmax(132px, 1.4fr)' },
+  { key: 'holder', label: t('coordination.locks.column.holder'), width: 'minmax(132px, 1.4fr)' },
   {
     key: 'machine',
-    label: t('locks.column.machine'),
+    label: t('coordination.locks.column.machine'),
     width: 'minmax(90px, 1fr)',
     mono: true,
     spare: true,
@@ -120,7 +120,7 @@ const columns = computed((): Column<Coordination>[] => [
   },
   {
     key: 'held',
-    label: t('locks.column.heldFor'),
+    label: t('coordination.locks.column.heldFor'),
     width: '80px',
     numeric: true,
     text: (one) => spanText(heldMs(one)),
@@ -128,7 +128,7 @@ const columns = computed((): Column<Coordination>[] => [
   },
   {
     key: 'waiting',
-    label: t('locks.column.waiting'),
+    label: t('coordination.locks.column.waiting'),
     width: '64px',
     numeric: true,
     text: ({ waitingTotal }) => (waitingTotal === 0 ? '' : number(waitingTotal)),
@@ -136,7 +136,7 @@ const columns = computed((): Column<Coordination>[] => [
   },
   {
     key: 'longest',
-    label: t('locks.column.longest'),
+    label: t('coordination.locks.column.longest'),
     width: '88px',
     numeric: true,
     text: (one) => spanText(longestWaitMs(one, nowMs.value)),
@@ -146,7 +146,7 @@ const columns = computed((): Column<Coordination>[] => [
 const toldColumns = computed(() =>
   columns.value.filter(({ key }) => key !== 'machine' || all.value.some((one) => machineText(one) !== '')),
 );
-const groupName = (one: Coordination): string => t(`locks.group.${groupOf(one) ?? 'others'}`);
+const groupName = (one: Coordination): string => t(`coordination.locks.group.${groupOf(one) ?? 'others'}`);
 const parentOf = (path: string): string => {
   const parent = parentPath(path) ?? '';
   return visible(parent === '/' ? '/' : `${parent}/`);
@@ -179,11 +179,11 @@ whileOnScreen(
     :title="title"
     :waiting="facts.report === null"
     :failure="facts.failure"
-    :failed="t('locks.failed')"
+    :failed="t('coordination.locks.failed')"
     :refresh="() => store.refresh(connectionId)"
   >
     <template #tools>
-      <FilterField v-if="all.length > 0" v-model="typed" :label="t('locks.filter')" />
+      <FilterField v-if="all.length > 0" v-model="typed" :label="t('coordination.locks.filter')" />
       <SlotOutlet :of="recipeToolsSlot" :props="{ connectionId, recipe: 'lock' }" />
     </template>
     <template #about><CoordinationAbout :connection-id="connectionId" @further="searching = true" /></template>
@@ -200,8 +200,8 @@ whileOnScreen(
     <MissingSetting
       v-if="facts.report?.setting && all.length > 0"
       :connection-id="connectionId"
-      :title="t('locks.untold.title')"
-      :text="t('locks.untold.text')"
+      :title="t('coordination.locks.untold.title')"
+      :text="t('coordination.locks.untold.text')"
       :setting="facts.report.setting"
     />
     <GapNote v-else-if="facts.report?.gap && all.length > 0" :gap="facts.report.gap" />
@@ -227,7 +227,12 @@ whileOnScreen(
         ></template
       >
     </DataTable>
-    <EmptyState v-else-if="facts.report && !facts.search" compact drawing="empty" :text="t('locks.where')" />
+    <EmptyState
+      v-else-if="facts.report && !facts.search"
+      compact
+      drawing="empty"
+      :text="t('coordination.locks.where')"
+    />
 
     <template #detail>
       <DeadlockDetail

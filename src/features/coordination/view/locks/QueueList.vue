@@ -21,13 +21,13 @@ const whereOf = ({ address, session }: Participant): string =>
 
 function sayingOf(one: Participant, at: number, holds: boolean): string {
   const params = { who: visible(nameOf(one)), time: since(one) };
-  if (!holds) return t(at === 0 ? 'locks.detail.next' : 'locks.detail.waits', params);
+  if (!holds) return t(at === 0 ? 'coordination.locks.detail.next' : 'coordination.locks.detail.waits', params);
   return t(
     groupOf(lock) === 'others'
-      ? 'locks.detail.member'
+      ? 'coordination.locks.detail.member'
       : lock.kind === 'election'
-        ? 'locks.detail.leads'
-        : 'locks.detail.holds',
+        ? 'coordination.locks.detail.leads'
+        : 'coordination.locks.detail.holds',
     params,
   );
 }
@@ -56,30 +56,30 @@ function sayingOf(one: Participant, at: number, holds: boolean): string {
         </p>
         <p v-else class="mono where">{{ whereOf(one) }}</p>
         <p v-if="one.connected === false" class="gone">
-          <span>{{ t('locks.detail.noConnection') }}</span><strong v-if="left(one)">{{
-            t('locks.detail.endsIn', { time: left(one) ?? '' })
+          <span>{{ t('coordination.locks.detail.noConnection') }}</span><strong v-if="left(one)">{{
+            t('coordination.locks.detail.endsIn', { time: left(one) ?? '' })
           }}</strong>
         </p>
         <p
           v-else-if="one.lasting && lock.product === null && lock.kind !== 'queue' && lock.kind !== 'lease'"
           class="gone"
         >
-          {{ t('locks.detail.lasting') }}
+          {{ t('coordination.locks.detail.lasting') }}
         </p>
         <p
           v-else-if="hasServers && one.session !== null && one.connected === null && at < lock.holders.length"
           class="where"
         >
-          {{ t('locks.detail.connectionUnknown') }}
+          {{ t('coordination.locks.detail.connectionUnknown') }}
         </p>
         <p v-else-if="one.connected && at < lock.holders.length" class="where">
-          {{ t('locks.detail.connected', { server: one.server ?? '' }) }}
+          {{ t('coordination.locks.detail.connected', { server: one.server ?? '' }) }}
         </p>
       </div>
     </li>
   </ol>
   <p v-if="lock.waitingTotal > lock.waiting.length" class="more">
-    {{ count('locks.detail.moreWait', lock.waitingTotal - lock.waiting.length) }}
+    {{ count('coordination.locks.detail.moreWait', lock.waitingTotal - lock.waiting.length) }}
   </p>
 </template>
 

@@ -27,8 +27,8 @@ const cost = computed(() =>
   nodes.value === undefined
     ? ''
     : nodes.value === null
-      ? t('locks.search.costUnknown')
-      : count('locks.search.cost', nodes.value),
+      ? t('coordination.locks.search.costUnknown')
+      : count('coordination.locks.search.cost', nodes.value),
 );
 
 watch(
@@ -58,14 +58,14 @@ function start(): void {
 </script>
 
 <template>
-  <Dialog v-model:open="open" :title="t('locks.search.title')" :width="460">
+  <Dialog v-model:open="open" :title="t('coordination.locks.search.title')" :width="460">
     <form class="form" @submit.prevent="start">
-      <TextField v-model="typed" :label="t('locks.search.path')" mono :hint="cost" />
-      <TextField v-model="rate" :label="t('transfer.form.rate')" type="number" :hint="t('transfer.form.rateHint')" />
+      <TextField v-model="typed" :label="t('coordination.locks.search.path')" mono :hint="cost" />
+      <TextField v-model="rate" :label="t('jobs.form.rate')" type="number" :hint="t('jobs.form.rateHint')" />
     </form>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!isPath" @click="start">{{ t('locks.search.start') }}</Button>
+      <Button variant="primary" :disabled="!isPath" @click="start">{{ t('coordination.locks.search.start') }}</Button>
     </template>
   </Dialog>
 </template>

@@ -29,30 +29,39 @@ export function useFindingText(): (finding: Finding, places: readonly string[], 
         const key = endsAtMs === undefined ? 'unknown' : facts['next'] === undefined ? 'ends' : 'next';
         const time = span(Number(endsAtMs ?? 0) - nowMs);
         return {
-          title: t('finding.holderGone.title', params),
-          text: t(`finding.holderGone.${key}`, { ...params, time }),
+          title: t('coordination.finding.holderGone.title', params),
+          text: t(`coordination.finding.holderGone.${key}`, { ...params, time }),
         };
       }
       case 'deadlock': {
         const clients = Number(facts['clients'] ?? 2);
         return {
-          title: clients > 2 ? count('finding.deadlock.more', clients) : t('finding.deadlock.title', params),
-          text: t('finding.deadlock.text'),
+          title:
+            clients > 2
+              ? count('coordination.finding.deadlock.more', clients)
+              : t('coordination.finding.deadlock.title', params),
+          text: t('coordination.finding.deadlock.text'),
         };
       }
       case 'emptyFolders':
       case 'unverifiedProvider':
         return {
-          title: count(`finding.${code}.title`, Number(facts['count'] ?? 0), params),
-          text: t(`finding.${code}.text`, params),
+          title: count(`coordination.finding.${code}.title`, Number(facts['count'] ?? 0), params),
+          text: t(`coordination.finding.${code}.text`, params),
         };
       case 'noProvider':
         return {
-          title: count('finding.noProvider.title', Number(facts['count'] ?? 0), params),
-          text: t(`finding.noProvider.${facts['reason'] === 'interfaceOnly' ? 'interfaceOnly' : 'text'}`, params),
+          title: count('coordination.finding.noProvider.title', Number(facts['count'] ?? 0), params),
+          text: t(
+            `coordination.finding.noProvider.${facts['reason'] === 'interfaceOnly' ? 'interfaceOnly' : 'text'}`,
+            params,
+          ),
         };
       default:
-        return { title: any(`finding.${code}.title`, params) ?? code, text: any(`finding.${code}.text`, params) ?? '' };
+        return {
+          title: any(`coordination.finding.${code}.title`, params) ?? code,
+          text: any(`coordination.finding.${code}.text`, params) ?? '',
+        };
     }
   };
 }

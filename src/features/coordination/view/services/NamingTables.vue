@@ -22,14 +22,14 @@ const sequences = computed(() => found.filter(({ kind }) => kind === 'sequence')
 const nameColumns = computed((): Column<Participant>[] => [
   {
     key: 'name',
-    label: t('services.names.name'),
+    label: t('coordination.services.names.name'),
     width: 'minmax(140px, 1fr)',
     mono: true,
     text: ({ node }) => visible(nodeName(node)),
   },
   {
     key: 'addresses',
-    label: t('services.names.addresses'),
+    label: t('coordination.services.names.addresses'),
     width: 'minmax(140px, 2fr)',
     mono: true,
     text: ({ instance }) => instance?.address ?? '',
@@ -38,35 +38,35 @@ const nameColumns = computed((): Column<Participant>[] => [
 const sequenceColumns = computed((): Column<Coordination>[] => [
   {
     key: 'path',
-    label: t('locks.column.path'),
+    label: t('coordination.locks.column.path'),
     width: 'minmax(110px, 1fr)',
     mono: true,
     text: ({ path }) => visible(path),
   },
   {
     key: 'newest',
-    label: t('services.sequences.newest'),
+    label: t('coordination.services.sequences.newest'),
     width: 'minmax(110px, 1fr)',
     mono: true,
     text: ({ holders: [newest] }) => (newest ? visible(nodeName(newest.node)) : ''),
   },
   {
     key: 'given',
-    label: t('services.sequences.given'),
+    label: t('coordination.services.sequences.given'),
     width: '180px',
     spare: true,
     text: ({ holders: [newest] }) => (newest?.sinceMs == null ? '' : dateTime(newest.sinceMs)),
   },
   {
     key: 'kept',
-    label: t('services.sequences.kept'),
+    label: t('coordination.services.sequences.kept'),
     width: '80px',
     numeric: true,
     text: ({ holdersTotal }) => number(holdersTotal),
   },
   {
     key: 'next',
-    label: t('services.sequences.next'),
+    label: t('coordination.services.sequences.next'),
     width: '100px',
     numeric: true,
     text: ({ nextNumber }) => (nextNumber === undefined ? t('common.unknown') : number(nextNumber)),
@@ -84,13 +84,15 @@ function open(path: string | null): void {
     v-if="names.length > 0"
     class="part"
     :note="
-      total > names.length ? t('services.partly', { shown: number(names.length), total: number(total) }) : undefined
+      total > names.length
+        ? t('coordination.services.partly', { shown: number(names.length), total: number(total) })
+        : undefined
     "
-    :title="t('services.names.title')"
+    :title="t('coordination.services.names.title')"
   >
     <DataTable
       :selected="null"
-      :label="t('services.names.title')"
+      :label="t('coordination.services.names.title')"
       :columns="nameColumns"
       :rows="names"
       :key-of="({ node }) => node"
@@ -98,10 +100,10 @@ function open(path: string | null): void {
       @update:selected="open"
     />
   </DetailPart>
-  <DetailPart v-if="sequences.length > 0" class="part" :title="t('services.sequences.title')">
+  <DetailPart v-if="sequences.length > 0" class="part" :title="t('coordination.services.sequences.title')">
     <DataTable
       :selected="null"
-      :label="t('services.sequences.title')"
+      :label="t('coordination.services.sequences.title')"
       :columns="sequenceColumns"
       :rows="sequences"
       :key-of="({ path }) => path"

@@ -54,13 +54,17 @@ const suggestions = computed(() => services.filter((one) => !isForeign(one)).map
 const folder = computed(() => readVisible(typed.value.trim()));
 const known = computed(() => services.find(({ path }) => path === folder.value));
 const folderProblem = computed(() => {
-  if (folder.value.endsWith('/')) return t('services.register.needsName');
+  if (folder.value.endsWith('/')) return t('coordination.services.register.needsName');
   return known.value !== undefined && isForeign(known.value)
-    ? t('services.register.foreign')
+    ? t('coordination.services.register.foreign')
     : (whyBad(folder.value) ?? undefined);
 });
 const addressHint = computed(() =>
-  t(known.value?.madeBy === 'Dubbo' ? 'services.register.likeDubbo' : 'services.register.likeCurator'),
+  t(
+    known.value?.madeBy === 'Dubbo'
+      ? 'coordination.services.register.likeDubbo'
+      : 'coordination.services.register.likeCurator',
+  ),
 );
 const node = computed(() => {
   const made =
@@ -73,10 +77,10 @@ const preview = computed(() =>
   node.value === null
     ? []
     : [
-        { label: t('services.register.node'), text: visible(node.value.path), mono: true },
+        { label: t('coordination.services.register.node'), text: visible(node.value.path), mono: true },
         ...(node.value.value === ''
           ? []
-          : [{ label: t('services.register.value'), text: visible(node.value.value), mono: true }]),
+          : [{ label: t('coordination.services.register.value'), text: visible(node.value.value), mono: true }]),
       ],
 );
 const aclForm = useNewNodeAcl({
@@ -119,28 +123,32 @@ async function register(): Promise<void> {
   <Dialog
     v-model:open="open"
     persistent
-    :title="t('services.register.title', { name: access.connectionName })"
+    :title="t('coordination.services.register.title', { name: access.connectionName })"
     :width="560"
   >
     <form class="form" @submit.prevent="register">
       <TextField
         v-model="typed"
         mono
-        :label="t('services.register.folder')"
+        :label="t('coordination.services.register.folder')"
         :suggestions="suggestions"
         :problem="tried ? folderProblem : undefined"
       />
       <TextField
         v-model="address"
         mono
-        :label="t('services.register.address')"
+        :label="t('coordination.services.register.address')"
         :hint="addressHint"
         :problem="tried && !folderProblem && !node ? addressHint : undefined"
       />
-      <Checkbox v-model="lasting" :label="t('services.register.lasting')" :hint="t('services.register.lastingHint')" />
+      <Checkbox
+        v-model="lasting"
+        :label="t('coordination.services.register.lasting')"
+        :hint="t('coordination.services.register.lastingHint')"
+      />
       <DetailPart v-if="node" :facts="preview" />
       <NewNodeAcl v-if="node" :form="aclForm" />
-      <p>{{ t('services.register.afterwards') }}</p>
+      <p>{{ t('coordination.services.register.afterwards') }}</p>
       <button type="submit" hidden />
     </form>
     <template v-if="failure || aclForm.hasWarnings.value" #confirm>
@@ -149,7 +157,7 @@ async function register(): Promise<void> {
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button variant="primary" :busy="busy" :disabled="!access.canWrite || !aclForm.ready.value" @click="register">
-        {{ t('services.register.submit') }}
+        {{ t('coordination.services.register.submit') }}
       </Button>
     </template>
   </Dialog>

@@ -40,30 +40,39 @@ watch(
   },
 );
 const facts = computed(() => [
-  { label: t('services.detail.state'), text: t(`services.state.${stateOf(instance)}`) },
+  { label: t('coordination.services.detail.state'), text: t(`coordination.services.state.${stateOf(instance)}`) },
   ...(instance.session === null
     ? []
-    : [{ label: t('services.detail.session'), text: formatId(instance.session), mono: true }]),
-  ...(instance.address === null ? [] : [{ label: t('locks.column.machine'), text: instance.address, mono: true }]),
-  ...(instance.sinceMs === null ? [] : [{ label: t('services.detail.registered'), text: dateTime(instance.sinceMs) }]),
+    : [{ label: t('coordination.services.detail.session'), text: formatId(instance.session), mono: true }]),
+  ...(instance.address === null
+    ? []
+    : [{ label: t('coordination.locks.column.machine'), text: instance.address, mono: true }]),
+  ...(instance.sinceMs === null
+    ? []
+    : [{ label: t('coordination.services.detail.registered'), text: dateTime(instance.sinceMs) }]),
   ...(instance.lasting === null
     ? []
     : [
         {
-          label: t('services.detail.kind'),
-          text: t(instance.lasting ? 'services.detail.lasting' : 'services.detail.dynamic'),
+          label: t('coordination.services.detail.kind'),
+          text: t(instance.lasting ? 'coordination.services.detail.lasting' : 'coordination.services.detail.dynamic'),
         },
       ]),
   ...(service.madeBy === null
     ? []
-    : [{ label: t('services.detail.madeBy'), text: instance.instance?.framework ?? service.madeBy }]),
+    : [{ label: t('coordination.services.detail.madeBy'), text: instance.instance?.framework ?? service.madeBy }]),
 ]);
 const offers = computed(() => !isConsumer({ service, instance }));
 const choice = computed(() => {
-  if (service.madeBy === 'Dubbo') return t('services.choice.dubbo', { rule: visible(balancingOf(instance)) });
+  if (service.madeBy === 'Dubbo')
+    return t('coordination.services.choice.dubbo', { rule: visible(balancingOf(instance)) });
   const framework = instance.instance?.framework;
-  if (framework === undefined) return t('services.choice.curator');
-  return t(framework === 'Dubbo' ? 'services.choice.dubboApplication' : 'services.choice.springCloud');
+  if (framework === undefined) return t('coordination.services.choice.curator');
+  return t(
+    framework === 'Dubbo'
+      ? 'coordination.services.choice.dubboApplication'
+      : 'coordination.services.choice.springCloud',
+  );
 });
 const says = computed(() => instance.instance?.says ?? []);
 const isHidden = (name: string): boolean => isSecret(name) && !shownSecrets.value.has(name);
@@ -81,28 +90,28 @@ const isHidden = (name: string): boolean => isSecret(name) && !shownSecrets.valu
       </button></template
     >
     <DetailPart :facts="facts" />
-    <DetailPart v-if="says.length > 0" :title="t('services.detail.says')">
+    <DetailPart v-if="says.length > 0" :title="t('coordination.services.detail.says')">
       <dl>
         <template v-for="{ name, value } in says" :key="name">
           <dt>{{ visible(name) }}</dt>
           <dd v-if="isHidden(name)">
-            {{ t('services.detail.hidden') }}
+            {{ t('coordination.services.detail.hidden') }}
             <button type="button" class="link" @click="shownSecrets = new Set([...shownSecrets, name])">
-              {{ t('services.detail.show') }}
+              {{ t('coordination.services.detail.show') }}
             </button>
           </dd>
           <dd v-else class="selectable">{{ visible(value) }}</dd>
         </template>
       </dl>
     </DetailPart>
-    <DetailPart v-if="offers && service.madeBy !== null" :title="t('services.choice.title')">
+    <DetailPart v-if="offers && service.madeBy !== null" :title="t('coordination.services.choice.title')">
       <p>
         {{ choice }}
       </p>
-      <p class="after">{{ t('services.choice.unmeasured') }}</p>
+      <p class="after">{{ t('coordination.services.choice.unmeasured') }}</p>
     </DetailPart>
     <DetailPart>
-      <p v-if="access.canWrite && offers" class="after">{{ t('services.detail.afterwards') }}</p>
+      <p v-if="access.canWrite && offers" class="after">{{ t('coordination.services.detail.afterwards') }}</p>
       <div class="buttons">
         <Button
           v-if="instance.session !== null && access.can.servers"
@@ -115,7 +124,7 @@ const isHidden = (name: string): boolean => isSecret(name) && !shownSecrets.valu
           size="small"
           class="harmful"
           @click="dialogs.open({ kind: 'deleteNode', connectionId, path: instance.node })"
-          >{{ t('services.detail.takeOut') }}</Button
+          >{{ t('coordination.services.detail.takeOut') }}</Button
         >
       </div>
     </DetailPart>

@@ -64,37 +64,39 @@ const keyOf = ({ service, instance }: InstanceRow): string => instance?.node ?? 
 const shown = computed(() => rows.value.find((row) => keyOf(row) === selected.value));
 
 const title = computed(() => {
-  if (facts.value.report === null) return t('services.title.reading');
-  if (services.value.length === 0) return t(`services.title.${whyNone(facts.value)}`);
+  if (facts.value.report === null) return t('coordination.services.title.reading');
+  if (services.value.length === 0) return t(`coordination.services.title.${whyNone(facts.value)}`);
   const instances = services.value.reduce((sum, { holdersTotal }) => sum + holdersTotal, 0);
-  return count('services.title.instances', instances, { services: count('services.title.all', services.value.length) });
+  return count('coordination.services.title.instances', instances, {
+    services: count('coordination.services.title.all', services.value.length),
+  });
 });
 const sinceMs = ({ instance }: InstanceRow): number =>
   instance?.sinceMs == null ? -1 : nowMs.value - instance.sinceMs;
 function shareText(row: InstanceRow): string {
-  if (isConsumer(row)) return t('services.consumer');
+  if (isConsumer(row)) return t('coordination.services.consumer');
   const share = row.instance && shareOf(row.service, row.instance, nowMs.value);
   return share === null ? '' : percent(share);
 }
 const columns = computed((): Column<InstanceRow>[] => [
-  { key: 'instance', label: t('services.column.instance'), width: 'minmax(140px, 2fr)' },
+  { key: 'instance', label: t('coordination.services.column.instance'), width: 'minmax(140px, 2fr)' },
   {
     key: 'version',
-    label: t('services.column.version'),
+    label: t('coordination.services.column.version'),
     width: 'minmax(60px, 1fr)',
     spare: true,
     text: ({ instance }) => (instance === null ? '' : visible(versionOf(instance))),
   },
-  { key: 'share', label: t('services.column.share'), width: '100px', numeric: true, text: shareText },
+  { key: 'share', label: t('coordination.services.column.share'), width: '100px', numeric: true, text: shareText },
   {
     key: 'since',
-    label: t('services.column.since'),
+    label: t('coordination.services.column.since'),
     width: '80px',
     numeric: true,
     text: (row) => (sinceMs(row) < 0 ? '' : span(sinceMs(row))),
     compare: (a, b) => sinceMs(b) - sinceMs(a),
   },
-  { key: 'state', label: t('services.column.state'), width: 'minmax(100px, 1fr)' },
+  { key: 'state', label: t('coordination.services.column.state'), width: 'minmax(100px, 1fr)' },
 ]);
 /** Without those that no instance has anything for. */
 const toldColumns = computed(() =>
@@ -105,12 +107,14 @@ function groupOf({ service }: InstanceRow): string {
   const name = visible(names.value.get(service) ?? path);
   return holders.length === holdersTotal
     ? name
-    : `${name} (${t('services.partly', { shown: number(holders.length), total: number(holdersTotal) })})`;
+    : `${name} (${t('coordination.services.partly', { shown: number(holders.length), total: number(holdersTotal) })})`;
 }
 
 function describeApplications({ applications, instances }: NonNullable<InstanceRow['service']['dubbo']>): string {
-  if (instances === null) return t('services.noProviderUrl');
-  return count('services.applicationInstances', instances, { applications: visible(applications.join(', ')) });
+  if (instances === null) return t('coordination.services.noProviderUrl');
+  return count('coordination.services.applicationInstances', instances, {
+    applications: visible(applications.join(', ')),
+  });
 }
 
 /** To the instance that a finding is about, else to its node. */
@@ -138,12 +142,18 @@ whileOnScreen(
     :title="title"
     :waiting="facts.report === null"
     :failure="facts.failure"
-    :failed="t('services.failed')"
+    :failed="t('coordination.services.failed')"
     :refresh="() => store.refresh(connectionId)"
   >
     <template #tools>
-      <FilterField v-if="services.length + naming.length > 0" v-model="typed" :label="t('services.filter')" />
-      <Button v-if="access.canWrite" size="small" @click="registering = true">{{ t('services.register.open') }}</Button>
+      <FilterField
+        v-if="services.length + naming.length > 0"
+        v-model="typed"
+        :label="t('coordination.services.filter')"
+      />
+      <Button v-if="access.canWrite" size="small" @click="registering = true">{{
+        t('coordination.services.register.open')
+      }}</Button>
       <SlotOutlet :of="recipeToolsSlot" :props="{ connectionId, recipe: 'service' }" />
     </template>
     <template #about><CoordinationAbout :connection-id="connectionId" @further="searching = true" /></template>
@@ -160,8 +170,8 @@ whileOnScreen(
     <MissingSetting
       v-if="facts.report?.setting && services.length > 0"
       :connection-id="connectionId"
-      :title="t('locks.untold.title')"
-      :text="t('locks.untold.text')"
+      :title="t('coordination.locks.untold.title')"
+      :text="t('coordination.locks.untold.text')"
       :setting="facts.report.setting"
     />
     <DataTable
@@ -186,15 +196,20 @@ whileOnScreen(
           >{{ describeApplications(row.service.dubbo)
           }}<ConfidenceBadge :confidence="row.service.dubbo.exportConfidence"
         /></span>
-        <span v-else class="wrong">{{ t('services.none') }}</span>
+        <span v-else class="wrong">{{ t('coordination.services.none') }}</span>
       </template>
       <template #state="{ row }"
         ><span v-if="row.instance" class="state" :class="stateOf(row.instance)">{{
-          t(`services.state.${stateOf(row.instance)}`)
+          t(`coordination.services.state.${stateOf(row.instance)}`)
         }}</span></template
       >
     </DataTable>
-    <EmptyState v-else-if="facts.report && !facts.search" compact drawing="empty" :text="t('services.where')" />
+    <EmptyState
+      v-else-if="facts.report && !facts.search"
+      compact
+      drawing="empty"
+      :text="t('coordination.services.where')"
+    />
     <NamingTables :found="matching(naming, typed)" @open="workbench.openNode(connectionId, $event)" />
 
     <template #detail>

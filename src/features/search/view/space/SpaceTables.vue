@@ -30,7 +30,7 @@ const table = ref<(typeof TABLES)[number]>('subtrees');
 const pathOf = ({ path }: { path: string }): string => path;
 const amount = <Key extends 'bytes' | 'nodes' | 'ephemerals' | 'children'>(key: Key): Column<Record<Key, number>> => ({
   key,
-  label: t(`space.${key}`),
+  label: t(`search.space.${key}`),
   width: '84px',
   numeric: true,
   spare: key === 'ephemerals',
@@ -46,18 +46,18 @@ const pathColumn = computed<Column<{ path: string }>>(() => ({
 }));
 const ofSubtrees = computed<Column<Subtree>[]>(() => [
   pathColumn.value,
-  { key: 'share', label: t('space.share'), width: '48px' },
+  { key: 'share', label: t('search.space.share'), width: '48px' },
   amount('bytes'),
   amount('nodes'),
   amount('ephemerals'),
-  { key: 'ways', label: t('space.ways'), width: '160px', numeric: true },
+  { key: 'ways', label: t('search.space.ways'), width: '160px', numeric: true },
 ]);
 const ofBulks = computed<Column<Bulk>[]>(() => [
   pathColumn.value,
   ...(table.value === 'lists'
-    ? [amount('children'), { ...amount('bytes'), label: t('space.listBytes') }]
+    ? [amount('children'), { ...amount('bytes'), label: t('search.space.listBytes') }]
     : [amount('bytes')]),
-  { key: 'limit', label: t('space.ofLimit', { limit: bytes(limit) }), width: '190px', numeric: true },
+  { key: 'limit', label: t('search.space.ofLimit', { limit: bytes(limit) }), width: '190px', numeric: true },
 ]);
 const bulks = computed(() =>
   table.value === 'subtrees' ? [] : report[table.value].filter(({ path }) => isWithin(path, whole.path)),
@@ -69,13 +69,13 @@ const bulks = computed(() =>
     <Switch
       v-model="table"
       class="which"
-      :label="t('space.largest')"
-      :options="TABLES.map((value) => ({ value, label: t(`space.tables.${value}`) }))"
+      :label="t('search.space.largest')"
+      :options="TABLES.map((value) => ({ value, label: t(`search.space.tables.${value}`) }))"
     />
     <DataTable
       v-if="table === 'subtrees'"
       v-model:selected="selected"
-      :label="t('space.tables.subtrees')"
+      :label="t('search.space.tables.subtrees')"
       :columns="ofSubtrees"
       :rows="parts"
       :key-of="pathOf"
@@ -85,7 +85,7 @@ const bulks = computed(() =>
       /></template>
       <template #ways="{ row }">
         <button v-if="row.nodes > 1" type="button" class="link" @click.stop="emit('enter', row.path)">
-          {{ t('space.enter') }}
+          {{ t('search.space.enter') }}
         </button>
         <button type="button" class="link" @click.stop="emit('open', row.path)">{{ t('common.openNode') }}</button>
       </template>
@@ -93,7 +93,7 @@ const bulks = computed(() =>
     <DataTable
       v-else
       :selected="null"
-      :label="t(`space.tables.${table}`)"
+      :label="t(`search.space.tables.${table}`)"
       :columns="ofBulks"
       :rows="bulks"
       :key-of="pathOf"

@@ -60,22 +60,22 @@ const near = computed(() =>
 );
 const isLarge = computed(() => access.value.can.servers && (cost.value ?? Infinity) > COUNTED_UP_TO);
 const title = computed(() => {
-  if (whole.value === undefined) return t(walk.isUnderWay ? 'space.measuring' : 'space.question');
-  return count(report.value?.estimated === true ? 'space.about' : 'space.total', whole.value.nodes, {
+  if (whole.value === undefined) return t(walk.isUnderWay ? 'search.space.measuring' : 'search.space.question');
+  return count(report.value?.estimated === true ? 'search.space.about' : 'search.space.total', whole.value.nodes, {
     size: bytes(whole.value.bytes),
   });
 });
 const countAll = computed(() => {
   const nodes = whole.value?.nodes ?? cost.value;
   return nodes === null || walk.state.pace === 'quick'
-    ? t('space.countAll')
-    : t('space.countAllIn', { time: span((nodes * 1_000) / GENTLE_RATE) });
+    ? t('search.space.countAll')
+    : t('search.space.countAllIn', { time: span((nodes * 1_000) / GENTLE_RATE) });
 });
 
 const measure = (sample: boolean): void => void store.measure(connectionId, sample);
 const open = (path: string): void => void tree.goTo(connectionId, path);
 const finding = ({ what, path, bytes: size, children }: NearLimit): string =>
-  count(`space.near.${what}`, children, {
+  count(`search.space.near.${what}`, children, {
     path,
     size: bytes(size),
     percent: Math.round((100 * size) / access.value.juteMaxBuffer),
@@ -99,31 +99,31 @@ watch(
       <Switch
         v-if="report"
         v-model="by"
-        :label="t('space.by')"
-        :options="(['bytes', 'nodes'] as const).map((value) => ({ value, label: t(`space.${value}`) }))"
+        :label="t('search.space.by')"
+        :options="(['bytes', 'nodes'] as const).map((value) => ({ value, label: t(`search.space.${value}`) }))"
       />
     </template>
     <template #about>
       <span v-if="space.path !== '/'">
         <template v-for="path in pathLineage(space.path).slice(0, -1)" :key="path">
           <button type="button" class="link" @click="space.path = path">
-            {{ path === '/' ? t('space.wholeTree') : visible(nodeName(path)) }}</button>{{ ' / ' }}
+            {{ path === '/' ? t('search.space.wholeTree') : visible(nodeName(path)) }}</button>{{ ' / ' }}
         </template>
         {{ visible(nodeName(space.path)) }}
       </span>
-      <span v-if="report?.estimated">{{ count('space.estimated', report.counts.nodes) }}</span>
+      <span v-if="report?.estimated">{{ count('search.space.estimated', report.counts.nodes) }}</span>
       <span v-if="walk.state.phase === 'done' ? report?.estimated === false : walk.state.phase !== 'idle'">{{
         walkText(walk.state)
       }}</span>
       <button v-if="report && !walk.isUnderWay" type="button" class="link" @click="measure(false)">
-        {{ report.estimated ? countAll : t('space.again') }}
+        {{ report.estimated ? countAll : t('search.space.again') }}
       </button>
     </template>
     <div class="parts">
       <ErrorNote
         v-if="walk.state.phase === 'failed' && walk.state.failure"
         :failure="walk.state.failure"
-        :title="t('space.failed')"
+        :title="t('search.space.failed')"
       />
       <template v-if="report && whole">
         <TreeMap
@@ -135,13 +135,13 @@ watch(
           :near="near"
           @enter="space.path = $event"
         />
-        <ul v-if="near.length > 0" :aria-label="t('space.nearLimit')">
+        <ul v-if="near.length > 0" :aria-label="t('search.space.nearLimit')">
           <FindingRow
             v-for="each in near.slice(0, FINDINGS_MAX)"
             :key="each.what + each.path"
             :tone="each.tone"
             :title="finding(each)"
-            :text="t(`space.near.${each.what}Text`)"
+            :text="t(`search.space.near.${each.what}Text`)"
             :repair="t('common.openNode')"
             @repair="open(each.path)"
           />
@@ -162,10 +162,10 @@ watch(
         v-else-if="!walk.isUnderWay"
         compact
         drawing="whole"
-        :title="cost === null ? t('space.notYet') : count('search.cost.nodes', cost, { path: space.path })"
-        :text="t('space.costText')"
+        :title="cost === null ? t('search.space.notYet') : count('search.cost.nodes', cost, { path: space.path })"
+        :text="t('search.space.costText')"
       >
-        <Button v-if="isLarge" variant="primary" @click="measure(true)">{{ t('space.sample') }}</Button>
+        <Button v-if="isLarge" variant="primary" @click="measure(true)">{{ t('search.space.sample') }}</Button>
         <Button :variant="isLarge ? 'secondary' : 'primary'" @click="measure(false)">{{ countAll }}</Button>
       </EmptyState>
       <QuotaTable

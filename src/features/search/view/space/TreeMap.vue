@@ -42,7 +42,7 @@ const tiles = computed(() => {
     const { path, size } = all[at] as (typeof all)[number];
     return {
       path,
-      name: path === null ? t('space.rest') : visible(path.slice(whole.path.length).replace(/^\//, '')),
+      name: path === null ? t('search.space.rest') : visible(path.slice(whole.path.length).replace(/^\//, '')),
       size: by === 'bytes' ? bytes(size) : number(size),
       tone: path === null ? 'rest' : near.find((each) => isWithin(each.path, path))?.tone,
       named: box.width > 48 && box.height > 40,
@@ -53,7 +53,7 @@ const tiles = computed(() => {
 </script>
 
 <template>
-  <div ref="map" class="map" role="img" :aria-label="t('space.map')" :style="{ height: `${HEIGHT_PX}px` }">
+  <div ref="map" class="map" role="img" :aria-label="t('search.space.map')" :style="{ height: `${HEIGHT_PX}px` }">
     <div
       v-for="tile in tiles"
       :key="tile.path ?? ''"

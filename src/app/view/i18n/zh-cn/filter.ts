@@ -1,0 +1,27 @@
+/** What the parser of filter expressions expected at the position of an error. */
+
+import type { filter as en } from '../en/filter.ts';
+import type { Same } from '../same.ts';
+
+export const filter: Same<typeof en> = {
+  expected: {
+    condition: '一个条件，例如 name *.json',
+    word: '条件关键字，例如 size、children 或 changed',
+    text: '要查找的文本；含空格或符号时请加引号',
+    joining: '关键字 and、or 或 not',
+    quote: '右引号',
+    bracket: '右括号',
+    expression: '带引号的正则表达式（如 ~ "db-[0-9]+"），不支持反向引用和环视',
+    jsonPath: '一个 JSON 路径，例如 $.db.hosts[0]',
+    path: '路径，例如 /config',
+    kind: '类型：persistent、ephemeral、sequential、container 或 ttl',
+    number: '数字，例如 > 1000',
+    size: '大小，例如 > 100 kB',
+    when: '关键字 within、before 或 after',
+    age: '大于或小于某个时长，例如 > 30 d',
+    moment: '时长（如 10 min、2 h、30 d）或日期（如 2026-01-31）',
+    owner: '会话（如 0x1000a1f3c5e0003）或客户端的 IP 地址',
+    right: '权限：read、write、create、delete 或 admin',
+    shorter: '不超过 2,000 个字符',
+  },
+};

@@ -1,0 +1,13 @@
+/** Registers the messages of this feature as `configuration.*`. */
+
+import { registerMessages } from '../../../app/view/i18n/messages.ts';
+import { configuration as en } from './en.ts';
+import { configuration as zhCn } from './zh-cn.ts';
+
+declare module '../../../app/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    configuration: typeof en;
+  }
+}
+
+registerMessages('configuration', { en, 'zh-CN': zhCn });

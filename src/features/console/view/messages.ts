@@ -1,0 +1,13 @@
+/** Registers the messages of this feature as `console.*`. */
+
+import { registerMessages } from '../../../app/view/i18n/messages.ts';
+import { consolePanel as en } from './en.ts';
+import { consolePanel as zhCn } from './zh-cn.ts';
+
+declare module '../../../app/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    console: typeof en;
+  }
+}
+
+registerMessages('console', { en, 'zh-CN': zhCn });

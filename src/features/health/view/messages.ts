@@ -1,0 +1,13 @@
+/** Registers the messages of this feature as `health.*`. */
+
+import { registerMessages } from '../../../app/view/i18n/messages.ts';
+import { monitoring as en } from './en.ts';
+import { monitoring as zhCn } from './zh-cn.ts';
+
+declare module '../../../app/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    health: typeof en;
+  }
+}
+
+registerMessages('health', { en, 'zh-CN': zhCn });

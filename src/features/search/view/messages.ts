@@ -1,0 +1,13 @@
+/** Registers the messages of this feature as `search.*`. */
+
+import { registerMessages } from '../../../app/view/i18n/messages.ts';
+import { search as en } from './en.ts';
+import { search as zhCn } from './zh-cn.ts';
+
+declare module '../../../app/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    search: typeof en;
+  }
+}
+
+registerMessages('search', { en, 'zh-CN': zhCn });

@@ -1,0 +1,13 @@
+/** Registers the messages of this feature as `transfer.*`. */
+
+import { registerMessages } from '../../../app/view/i18n/messages.ts';
+import { transfer as en } from './en.ts';
+import { transfer as zhCn } from './zh-cn.ts';
+
+declare module '../../../app/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    transfer: typeof en;
+  }
+}
+
+registerMessages('transfer', { en, 'zh-CN': zhCn });

@@ -1,0 +1,87 @@
+/** The dialogs that export, import, copy, move and compare subtrees. */
+
+import type { Same } from '../../../app/view/i18n/same.ts';
+import type * as en from './en.ts';
+
+export const transfer: Same<typeof en.transfer> = {
+  titles: {
+    export: '导出 {name}',
+    import: '导入文件',
+    copy: '复制 {name}',
+    move: '移动 {name}',
+    compare: '比较 {name}',
+    delete: '删除 {name} 及其以下所有节点',
+  },
+  /** In place of a name in a title. */
+  chosenNodes: '{n} 个选中的节点',
+  form: {
+    format: '格式',
+    exportFormats: { zooscope: 'Zooscope：完整内容，带校验和', zkui: 'zkui：便于编辑的文本' },
+    zkuiLimits:
+      '该格式不含 ACL 和节点类型，null 会变为空。非文本的值、含回车符或字面 \\n 的值，以及路径中带 = 的节点不会导出，并会列在报告中。',
+    compression: '压缩',
+    compressions: { gzip: 'gzip', zstd: 'zstd，更小更快', none: '不压缩' },
+    overwriteFile: '若文件已存在则替换',
+    acl: '包含 ACL',
+    aclHint: '不带 ACL 时，新节点继承父节点的 ACL，可能比源节点更开放。',
+    ephemerals: '包含临时节点',
+    ephemeralsHint: '它们属于会话；导入时不会写入。',
+    connection: '连接',
+    path: '路径',
+    becomes: '文件中最上层的节点将成为 {path}。',
+    placeAt: '到 {path}',
+    manyBelow: '它们将以各自的名称放到该节点之下。',
+    places: { original: '恢复到原处：{path}', below: '放在此处：{path}' },
+    policy: '目标中已存在且不同的节点',
+    policies: {
+      skip: '保持不变',
+      unchanged: '导出后无人改动过才覆盖',
+      overwrite: '覆盖',
+      stop: '停止任务',
+    },
+    removeExtra: '删除只有目标才有的节点',
+    against: '比较对象',
+    sides: { live: '另一个子树', file: '一个文件' },
+    info: '{format}，{size}，{time} 导出自 {source}{root}',
+    infoForeign: '{format}，{size}',
+    badFile: '无法导入此文件',
+    withDescendants: '包含未选中的后代节点',
+    parentsIncluded: '所选节点的父节点会在需要时一并包含。',
+  },
+  preview: {
+    title: '预览：尚未写入任何内容',
+    making: '正在比较两边…',
+    nothing: '不会有任何变化：两边相同。',
+    go: {
+      import: '导入 {n} 个节点',
+      copy: '复制 {n} 个节点',
+      move: '移动 {n} 个节点',
+      delete: '删除 {n} 个节点',
+      apply: '应用 {n} 处更改',
+      putBack: '恢复 {n} 个节点',
+    },
+    now: '现在',
+    after: '之后',
+    source: '来源',
+    again: '重新预览',
+    back: '修改设置',
+    changedSince: '轮到时已存在且不同的节点：{what}。',
+    takesNow: '任务按轮到每个节点时的内容处理。',
+    failed: '预览已停止',
+    wouldStop: '任务将无法完成',
+    undoable: '创建、修改和删除的节点都会记入历史，可以撤销。',
+    partlyUndoable: '此任务会记入历史，但上方警告中的节点可能无法撤销。',
+  },
+  command: {
+    exportNode: '导出…',
+    importNode: '导入到此处…',
+    copyNode: '复制子树到…',
+    moveNode: '移动子树到…',
+    compareNode: '比较子树…',
+  },
+  menu: {
+    copyNode: '复制到…',
+    moveNode: '移动到…',
+    compareNode: '比较…',
+  },
+};

@@ -1,0 +1,18 @@
+/** The complete messages of both languages: those of the app and of every feature. No component is loaded. */
+
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { catalogs, type Messages } from '../../src/app/view/i18n/messages.ts';
+import type { Same } from '../../src/app/view/i18n/same.ts';
+// This import brings in the namespaces that the features declare.
+import type {} from '../../src/hosts/renderer/features.ts';
+
+const FEATURES = join(import.meta.dirname, '../../src/features');
+
+for (const feature of readdirSync(FEATURES)) {
+  if (existsSync(join(FEATURES, feature, 'view/messages.ts')))
+    await import(`../../src/features/${feature}/view/messages.ts`);
+}
+
+export const en = catalogs.en as Messages;
+export const zhCn = catalogs['zh-CN'] as Same<Messages>;
