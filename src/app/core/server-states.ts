@@ -1,6 +1,6 @@
 /** The English name of each server state, for the window and the terminal. */
 
-import type { ServerState } from '../../../../app/core/cluster/ensemble-status.ts';
+import type { ServerState } from './cluster/ensemble-status.ts';
 
 export const SERVER_STATES = {
   up: 'up',

@@ -8,7 +8,7 @@ import { METRIC_NAMES, METRICS, overallOf, valueOf, type MetricName } from '../c
 import type { Alarms } from '../core/rules/alarms.ts';
 import type { Evidence } from '../core/rules/breaches.ts';
 import { formatValue, MINUTE } from '../core/units.ts';
-import { SERVER_STATES } from '../core/messages/server-states.ts';
+import { SERVER_STATES } from '../../../app/core/server-states.ts';
 import { localClock } from '../../../platform/runtime/local-time.ts';
 import type { Outcome } from '../service/monitor.ts';
 import { messageOf, type AlarmMessage } from '../service/outbox.ts';

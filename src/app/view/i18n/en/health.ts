@@ -1,6 +1,6 @@
 /** Whether an ensemble can take writes, and what it still stands. `verdict` has a sentence for each of model/ensemble-health.ts. */
 
-import { SERVER_STATES } from '../../../../features/health/core/messages/server-states.ts';
+import { SERVER_STATES } from '../../../core/server-states.ts';
 
 export const health = {
   verdict: {
