@@ -18,7 +18,8 @@ import {
 } from './acl-doc.ts';
 import { backend, failureOf } from './backend.ts';
 import { onTabClosed } from './closed-tabs.ts';
-import { useConnectionsStore } from './connections.ts';
+import { onConnectionClosed } from './connection-state.ts';
+import { deleteEntry, setEntry } from './map-ref.ts';
 
 export { entriesOf, type AclDoc } from './acl-doc.ts';
 export { SCHEMES, entryProblem, isBlocked, passwordIn, type EntryProblem } from './acl-rules.ts';
@@ -32,10 +33,8 @@ function createAclDocs() {
   const doc = (connectionId: string, path: string): AclDoc | null => docs.value.get(keyOf(connectionId, path)) ?? null;
 
   function put(connectionId: string, path: string, next: AclDoc | null): void {
-    const map = new Map(docs.value);
-    if (next === null) map.delete(keyOf(connectionId, path));
-    else map.set(keyOf(connectionId, path), next);
-    docs.value = map;
+    if (next === null) deleteEntry(docs, keyOf(connectionId, path));
+    else setEntry(docs, keyOf(connectionId, path), next);
   }
 
   function change(connectionId: string, path: string, step: (doc: AclDoc) => AclDoc): void {
@@ -141,7 +140,7 @@ export const useAclStore = defineStore('acl', () => {
     return (await backend().call('acl.digest', { user, password })).id;
   }
 
-  useConnectionsStore().onClosed((closedId) => {
+  onConnectionClosed((closedId) => {
     for (const { connectionId, path } of list()) if (connectionId === closedId) put(connectionId, path, null);
   });
   onTabClosed((connectionId, path) => put(connectionId, path, null));

@@ -4,12 +4,13 @@
  */
 
 import { defineStore } from 'pinia';
-import { shallowRef, watch } from 'vue';
+import { watch } from 'vue';
 import type { KnownAddress } from '../../contract/access.ts';
 import type { ClusterStatus } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { windowShown } from '../base/window-shown.ts';
 import { backend, failureOf, isCancelled } from './backend.ts';
+import { onConnectionClosed, useConnectionState } from './connection-state.ts';
 import { abilitiesOf, useConnectionsStore } from './connections.ts';
 
 export { outliersOf, type Outlier } from './cluster-outliers.ts';
@@ -61,7 +62,7 @@ function createAsking(
     asked.clear();
     keepAsking();
   });
-  connections.onClosed((connectionId) => asked.delete(connectionId));
+  onConnectionClosed((connectionId) => asked.delete(connectionId));
   watch([() => connections.list.map(({ connectionId }) => connectionId).join(), windowShown], keepAsking, {
     immediate: true,
   });
@@ -69,22 +70,10 @@ function createAsking(
 }
 
 export const useClusterStore = defineStore('cluster', () => {
-  const byConnection = shallowRef<ReadonlyMap<string, ClusterView>>(new Map());
   const viewers = new Map<string, number>();
-
-  const of = (connectionId: string): ClusterView => byConnection.value.get(connectionId) ?? NOTHING;
-
-  function put(connectionId: string, part: Partial<ClusterView>): void {
-    byConnection.value = new Map(byConnection.value).set(connectionId, { ...of(connectionId), ...part });
-  }
+  const { byConnection, of, put } = useConnectionState(NOTHING, (connectionId) => viewers.delete(connectionId));
 
   backend().on('cluster.changed', (status) => put(status.connectionId, { status, cameMs: Date.now(), failure: null }));
-  useConnectionsStore().onClosed((connectionId) => {
-    viewers.delete(connectionId);
-    const next = new Map(byConnection.value);
-    next.delete(connectionId);
-    byConnection.value = next;
-  });
 
   const keepAsking = createAsking(
     (connectionId) => viewers.has(connectionId),

@@ -15,6 +15,7 @@ import {
   type KeyScope,
 } from '../base/key-bindings.ts';
 import type { CommandId } from '../i18n/command-name.ts';
+import { setEntry } from './map-ref.ts';
 
 export type { CommandId } from '../i18n/command-name.ts';
 
@@ -33,10 +34,10 @@ export const useCommandsStore = defineStore('commands', () => {
 
   /** @returns takes the handler away */
   function register(id: CommandId, handler: CommandHandler): () => void {
-    handlers.value = new Map(handlers.value).set(id, [...(handlers.value.get(id) ?? []), handler]);
+    setEntry(handlers, id, [...(handlers.value.get(id) ?? []), handler]);
     return () => {
       const left = (handlers.value.get(id) ?? []).filter((other) => other !== handler);
-      handlers.value = new Map(handlers.value).set(id, left);
+      setEntry(handlers, id, left);
     };
   }
 

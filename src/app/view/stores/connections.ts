@@ -5,6 +5,7 @@ import { computed, shallowRef, watch, type Ref } from 'vue';
 import type { ConnectionState, SessionEnding } from '../../contract/connections.ts';
 import { ENSEMBLE_ABILITIES, type SourceAbilities } from '../../contract/sources.ts';
 import { backend, onReconnect } from './backend.ts';
+import { deleteEntry, setEntry } from './map-ref.ts';
 
 export { WRITE_PERMIT_MINUTES } from '../../contract/connections.ts';
 
@@ -77,14 +78,13 @@ function createConnectionRegistry() {
   const closedListeners = new Set<(connectionId: string) => void>();
 
   function take(state: ConnectionState): ConnectionState {
-    byId.value = new Map(byId.value).set(state.connectionId, state);
+    setEntry(byId, state.connectionId, state);
     return state;
   }
 
   function drop(connectionId: string): void {
-    const next = new Map(byId.value);
-    if (!next.delete(connectionId)) return;
-    byId.value = next;
+    if (!byId.value.has(connectionId)) return;
+    deleteEntry(byId, connectionId);
     for (const listener of closedListeners) listener(connectionId);
   }
 

@@ -5,6 +5,7 @@
 
 import { shallowRef, type ShallowRef } from 'vue';
 import { append, EMPTY_LOG, gapBefore, type EntryLog, type Numbered } from './entry-log.ts';
+import { deleteEntry, setEntry } from './map-ref.ts';
 
 export interface TrackedEntry extends Numbered {
   readonly connectionId: string;
@@ -30,7 +31,7 @@ export function createEntryTracker<T extends TrackedEntry>(
   const waiting = new Map<string, T[]>();
 
   function put(connectionId: string, log: EntryLog<T>): void {
-    if (logs.value.get(connectionId) !== log) logs.value = new Map(logs.value).set(connectionId, log);
+    if (logs.value.get(connectionId) !== log) setEntry(logs, connectionId, log);
   }
 
   async function fetchHistory(connectionId: string): Promise<void> {
@@ -85,9 +86,7 @@ export function createEntryTracker<T extends TrackedEntry>(
     },
     drop(connectionId) {
       if (!logs.value.has(connectionId)) return;
-      const next = new Map(logs.value);
-      next.delete(connectionId);
-      logs.value = next;
+      deleteEntry(logs, connectionId);
     },
   };
 }

@@ -4,9 +4,10 @@ import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
 import { FEED_ENTRIES_MAX, type FeedEntry } from '../../contract/watches.ts';
 import { backend } from './backend.ts';
-import { useConnectionsStore } from './connections.ts';
+import { onConnectionClosed } from './connection-state.ts';
 import { EMPTY_LOG, type EntryLog, type Missing } from './entry-log.ts';
 import { createEntryTracker } from './entry-tracker.ts';
+import { setEntry } from './map-ref.ts';
 
 export { isMissing } from './entry-log.ts';
 export type { FeedEntry };
@@ -18,7 +19,7 @@ export const useFeedStore = defineStore('feed', () => {
   );
   backend().on('feed.entries', tracker.take);
   backend().onLinkState((link) => link.kind === 'open' && tracker.catchUp());
-  useConnectionsStore().onClosed(tracker.drop);
+  onConnectionClosed(tracker.drop);
 
   /** Begins to keep a connection's feed, from what the app remembers on. @throws ApiError */
   const track = (connectionId: string): Promise<void> => tracker.track(connectionId);
@@ -30,7 +31,7 @@ export const useFeedStore = defineStore('feed', () => {
   const clearedSeq = (connectionId: string): number => cleared.value.get(connectionId) ?? 0;
 
   function clear(connectionId: string): void {
-    cleared.value = new Map(cleared.value).set(connectionId, log(connectionId).lastSeq);
+    setEntry(cleared, connectionId, log(connectionId).lastSeq);
   }
 
   return { logs: tracker.logs, track, log, clearedSeq, clear };

@@ -13,6 +13,7 @@ import type {
 } from '../../contract/jobs.ts';
 import { downloadFile, uploadFile } from '../api/host-files.ts';
 import { backend, onReconnect } from './backend.ts';
+import { deleteEntry, setEntry } from './map-ref.ts';
 
 export type {
   TransferAction,
@@ -79,14 +80,12 @@ function createJobRegistry() {
   const byId = shallowRef<ReadonlyMap<string, TransferJob>>(new Map());
 
   function take(job: TransferJob): TransferJob {
-    byId.value = new Map(byId.value).set(job.jobId, job);
+    setEntry(byId, job.jobId, job);
     return job;
   }
 
   function drop(jobId: string): void {
-    const next = new Map(byId.value);
-    next.delete(jobId);
-    byId.value = next;
+    deleteEntry(byId, jobId);
   }
 
   /** Reads the jobs and keeps them current, also after the view lost its host for a while. @throws ApiError */

@@ -1,6 +1,7 @@
 /** The open nodes, each under its connection and path, and what is known about them that no view shows. */
 
 import { shallowRef, type ShallowRef } from 'vue';
+import { deleteEntry, setEntry } from './map-ref.ts';
 import type { NodeDoc } from './node-doc.ts';
 
 /** What the store knows about a doc beside it. */
@@ -38,7 +39,7 @@ export function createNodeDocs(): NodeDocs {
 
   const doc = (connectionId: string, path: string): NodeDoc | null => docs.value.get(keyOf(connectionId, path)) ?? null;
   const put = (next: NodeDoc): void => {
-    docs.value = new Map(docs.value).set(keyOf(next.connectionId, next.path), next);
+    setEntry(docs, keyOf(next.connectionId, next.path), next);
   };
 
   return {
@@ -68,9 +69,7 @@ export function createNodeDocs(): NodeDocs {
       const timer = upkeeps.get(key)?.rereadTimer;
       if (timer) clearTimeout(timer);
       upkeeps.delete(key);
-      const next = new Map(docs.value);
-      next.delete(key);
-      docs.value = next;
+      deleteEntry(docs, key);
     },
     of: (connectionId) => [...docs.value.values()].filter((entry) => entry.connectionId === connectionId),
   };

@@ -6,6 +6,7 @@ import type { Params, Result } from '../../contract/contract.ts';
 import type { DeletePreview, RenamePreview } from '../../contract/nodes.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { backend } from './backend.ts';
+import { deleteEntry, setEntry } from './map-ref.ts';
 
 export { NODE_KINDS } from '../../contract/nodes.ts';
 export type NewNode = Params<'node.create'>;
@@ -29,7 +30,7 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
   let count = 0;
 
   backend().on('node.progress', ({ jobId, done, total }) => {
-    if (running.has(jobId)) progress.value = new Map(progress.value).set(jobId, { done, total });
+    if (running.has(jobId)) setEntry(progress, jobId, { done, total });
   });
 
   /** An id for a job, told to the caller before the job begins so that its progress can be shown. */
@@ -43,9 +44,7 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
       return await work();
     } finally {
       running.delete(jobId);
-      const next = new Map(progress.value);
-      next.delete(jobId);
-      progress.value = next;
+      deleteEntry(progress, jobId);
     }
   }
 

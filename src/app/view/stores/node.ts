@@ -8,6 +8,7 @@ import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
 import { backend } from './backend.ts';
 import { onTabClosed } from './closed-tabs.ts';
+import { onConnectionClosed } from './connection-state.ts';
 import { useConnectionsStore } from './connections.ts';
 import { isDirty } from './node-doc.ts';
 import { createNodeDocs } from './node-docs.ts';
@@ -37,7 +38,7 @@ export const useNodeStore = defineStore('node', () => {
   }
 
   backend().on('tree.stale', reading.onStale);
-  connections.onClosed((connectionId) => {
+  onConnectionClosed((connectionId) => {
     for (const entry of nodes.of(connectionId)) nodes.forget(connectionId, entry.path);
   });
   // What changed while there was no connection told nobody: read again what is open.

@@ -3,7 +3,7 @@
 import { defineStore } from 'pinia';
 import { REQUEST_ENTRIES_MAX, type RequestEntry } from '../../contract/watches.ts';
 import { backend } from './backend.ts';
-import { useConnectionsStore } from './connections.ts';
+import { onConnectionClosed } from './connection-state.ts';
 import { EMPTY_LOG, isMissing, type EntryLog, type Missing } from './entry-log.ts';
 import { createEntryTracker } from './entry-tracker.ts';
 
@@ -49,7 +49,7 @@ export const useRequestsStore = defineStore('requests', () => {
   );
   backend().on('requests.entries', tracker.take);
   backend().onLinkState((link) => link.kind === 'open' && tracker.catchUp());
-  useConnectionsStore().onClosed(tracker.drop);
+  onConnectionClosed(tracker.drop);
 
   /** Begins to keep a connection's requests. @throws ApiError */
   const track = (connectionId: string): Promise<void> => tracker.track(connectionId);

@@ -4,6 +4,7 @@ import { defineStore } from 'pinia';
 import { effectScope, watch, type EffectScope } from 'vue';
 import { useAppStore } from './app.ts';
 import { backend } from './backend.ts';
+import { onConnectionClosed } from './connection-state.ts';
 import { healthOf, useConnectionsStore } from './connections.ts';
 import { DEFAULT_LAYOUT } from './layout.ts';
 import { isWithin } from '../../../core/model/zpath.ts';
@@ -115,7 +116,7 @@ export const useTreeStore = defineStore('tree', () => {
       if (opened > 0 && link.opened > opened) for (const { tree } of sessions.values()) void tree.refreshAll();
       ({ opened } = link);
     });
-    connections.onClosed((connectionId) => {
+    onConnectionClosed((connectionId) => {
       const closed = sessions.get(connectionId);
       closed?.tree.stop();
       closed?.scope.stop();

@@ -1,35 +1,23 @@
 /** The watches that a person set, by connection. */
 
 import { defineStore } from 'pinia';
-import { shallowRef } from 'vue';
 import type { WatchInfo } from '../../contract/watches.ts';
 import { backend } from './backend.ts';
-import { useConnectionsStore } from './connections.ts';
+import { useConnectionState } from './connection-state.ts';
 
 export { WATCH_KINDS } from '../../contract/watches.ts';
 export type WatchKind = WatchInfo['kind'];
 
 export const useWatchesStore = defineStore('watches', () => {
-  const byConnection = shallowRef<ReadonlyMap<string, readonly WatchInfo[]>>(new Map());
-
-  function put(connectionId: string, watches: readonly WatchInfo[]): void {
-    byConnection.value = new Map(byConnection.value).set(connectionId, watches);
-  }
+  const { byConnection, of, set: put } = useConnectionState<readonly WatchInfo[]>([]);
 
   backend().on('watches.changed', ({ connectionId, watches }) => put(connectionId, watches));
-  useConnectionsStore().onClosed((connectionId) => {
-    const next = new Map(byConnection.value);
-    next.delete(connectionId);
-    byConnection.value = next;
-  });
 
   /** Reads the list once; events keep it current. @throws ApiError */
   async function track(connectionId: string): Promise<void> {
     if (!byConnection.value.has(connectionId))
       put(connectionId, await backend().call('watches.list', { connectionId }));
   }
-
-  const of = (connectionId: string): readonly WatchInfo[] => byConnection.value.get(connectionId) ?? [];
 
   /** Without those that had their one event. */
   const standing = (connectionId: string): readonly WatchInfo[] =>

@@ -21,6 +21,7 @@ import {
   type TabSet,
 } from '../base/tab-set.ts';
 import { useActivityStore } from './activity.ts';
+import { onConnectionClosed } from './connection-state.ts';
 import { useConnectionsStore } from './connections.ts';
 import type { ViewName, ViewTab } from '../i18n/command-name.ts';
 import { loadLayout, saveLayout, type Layout } from './layout.ts';
@@ -182,7 +183,7 @@ export const useWorkbenchStore = defineStore('workbench', () => {
     if (next !== undefined) show(next.connectionId);
   }
 
-  connections.onClosed((connectionId) => {
+  onConnectionClosed((connectionId) => {
     desks.delete(connectionId);
     autosave.stop(connectionId);
     if (shownId.value === connectionId) show(connections.list.at(-1)?.connectionId ?? null);

@@ -4,6 +4,7 @@ import { shallowRef } from 'vue';
 import type { SettingsReport } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import type { SettingEdits } from './setting-edits.ts';
+import { deleteEntry, setEntry } from '../../../app/view/stores/map-ref.ts';
 
 /** One subtree as it was read last. */
 export interface Reading {
@@ -39,11 +40,11 @@ export function createConfigurations(onEdited: (connectionId: string, edits: Set
     all: () => all.value,
     of,
     put(connectionId, part) {
-      all.value = new Map(all.value).set(connectionId, { ...of(connectionId), ...part });
+      setEntry(all, connectionId, { ...of(connectionId), ...part });
       if (part.edits !== undefined) onEdited(connectionId, part.edits);
     },
     forget(connectionId) {
-      all.value = new Map([...all.value].filter(([id]) => id !== connectionId));
+      deleteEntry(all, connectionId);
     },
   };
 }

@@ -8,6 +8,7 @@ import type { NodePeople } from '../../sessions/contract.ts';
 import { isWithin } from '../../../core/model/zpath.ts';
 import { backend } from '../../../app/view/stores/backend.ts';
 import { onTabClosed } from '../../../app/view/stores/closed-tabs.ts';
+import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { createConfigurations } from './configuration-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { configurationPathSources } from './extensions.ts';
@@ -29,7 +30,7 @@ export const useConfigurationStore = defineStore('configuration', () => {
   const { read, stop } = createSettingReading(state);
   const { isWriting, ...writing } = createSettingWriting(state);
 
-  connections.onClosed((connectionId) => {
+  onConnectionClosed((connectionId) => {
     for (const side of ['here', 'beside'] as const) stop(connectionId, side);
     state.forget(connectionId);
   });

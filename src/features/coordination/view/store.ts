@@ -11,6 +11,7 @@ import { isWithin } from '../../../core/model/zpath.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
 import { windowShown } from '../../../app/view/base/window-shown.ts';
 import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
 export type { Coordination, CoordinationReport, Participant } from '../contract.ts';
@@ -39,17 +40,9 @@ const REST_LOCAL_MS = 20;
 
 export const useCoordinationStore = defineStore('coordination', () => {
   const connections = useConnectionsStore();
-  const byConnection = shallowRef<ReadonlyMap<string, CoordinationFacts>>(new Map());
-
-  const of = (connectionId: string): CoordinationFacts => byConnection.value.get(connectionId) ?? NOTHING;
-  const put = (connectionId: string, part: Partial<CoordinationFacts>): void => {
-    byConnection.value = new Map(byConnection.value).set(connectionId, { ...of(connectionId), ...part });
-  };
-
-  connections.onClosed((connectionId) => {
+  const { of, put } = useConnectionState(NOTHING, (connectionId) => {
     stopSearch(connectionId);
     rounds.end(connectionId);
-    byConnection.value = new Map([...byConnection.value].filter(([id]) => id !== connectionId));
   });
 
   async function refresh(connectionId: string): Promise<void> {

@@ -8,6 +8,7 @@ import type { ChangeQuery, LogSummary, MomentWish, PastSession, PutBackWish } fr
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { useProfilesStore } from '../../../app/view/stores/profiles.ts';
@@ -133,7 +134,7 @@ export const useDataDirStore = defineStore('dataDir', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
   const desks = new Map<string, { readonly desk: DataDirDesk; readonly scope: EffectScope }>();
-  connections.onClosed((connectionId) => {
+  onConnectionClosed((connectionId) => {
     desks.get(connectionId)?.desk.moving?.abort();
     desks.get(connectionId)?.scope.stop();
     desks.delete(connectionId);

@@ -9,6 +9,7 @@ import { wordConfidence, wordFinding } from './monitoring-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { activateWindow } from '../../../app/view/stores/activate-window.ts';
 import { backend } from '../../../app/view/stores/backend.ts';
+import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
@@ -50,7 +51,7 @@ export const useMonitoringStore = defineStore('monitoring', () => {
 
   backend().on('health.changed', (state) => states.set(state.connectionId, state));
   backend().on('health.news', announce);
-  useConnectionsStore().onClosed((connectionId) => {
+  onConnectionClosed((connectionId) => {
     states.delete(connectionId);
     checkups.delete(connectionId);
   });

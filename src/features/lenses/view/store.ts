@@ -6,7 +6,7 @@ import type { LensReport, NodeMeaning, Product, ProductSearch } from '../contrac
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { isWithin } from '../../../core/model/zpath.ts';
 import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
-import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
@@ -140,7 +140,7 @@ export const useLensesStore = defineStore('lenses', () => {
   const { all: byConnection, names, of, seenAtMs, add, drop, find, glance } = createProducts();
   const { readingOf, read, forgetReadings } = createReadings({ add, drop });
 
-  useConnectionsStore().onClosed((connectionId) => {
+  onConnectionClosed((connectionId) => {
     forgetReadings(connectionId);
     byConnection.delete(connectionId);
   });

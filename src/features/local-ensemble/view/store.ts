@@ -7,6 +7,7 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import { windowShown } from '../../../app/view/base/window-shown.ts';
 import { backend, failureOf } from '../../../app/view/stores/backend.ts';
 import { DEFAULT_LAYOUT, loadLayout, saveLayout } from '../../../app/view/stores/layout.ts';
+import { deleteEntry, setEntry } from '../../../app/view/stores/map-ref.ts';
 
 /** What one click makes. */
 export const DEFAULT_OPTIONS: LabOptions = {
@@ -48,9 +49,11 @@ function labCalls(take: (lab: Lab) => Lab, drop: (labId: string) => void) {
     setEngine: async (labId: string, engine: EngineName, zookeeper: string | null): Promise<Lab> =>
       take(await backend().call('localEnsemble.setEngine', { labId, engine, zookeeper })),
     /** @param zookeeper a folder of a person's choice @throws ApiError */
-    findApache: (zookeeper: string | null): Promise<ApacheFound> => backend().call('localEnsemble.findApache', { zookeeper }),
+    findApache: (zookeeper: string | null): Promise<ApacheFound> =>
+      backend().call('localEnsemble.findApache', { zookeeper }),
     /** @throws ApiError */
-    files: (labId: string, serverId: number): Promise<LabFiles> => backend().call('localEnsemble.files', { labId, serverId }),
+    files: (labId: string, serverId: number): Promise<LabFiles> =>
+      backend().call('localEnsemble.files', { labId, serverId }),
     /** @param typedName what was typed to confirm it @throws ApiError */
     async remove(labId: string, typedName: string): Promise<void> {
       await backend().call('localEnsemble.remove', { labId, typedName });
@@ -84,14 +87,12 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
 
   function take(lab: Lab): Lab {
     if (!byId.value.has(lab.labId)) layOutReadme(lab);
-    byId.value = new Map(byId.value).set(lab.labId, lab);
+    setEntry(byId, lab.labId, lab);
     return lab;
   }
 
   function drop(labId: string): void {
-    const next = new Map(byId.value);
-    next.delete(labId);
-    byId.value = next;
+    deleteEntry(byId, labId);
   }
 
   /** @throws ApiError */
@@ -127,7 +128,9 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
   /** Makes servers and waits until they serve. @param options without a name: one is found @throws ApiError */
   async function create(options: LabOptions): Promise<Lab> {
     creating.value = options;
-    const name = options.name ?? freeName(labs.value, t(options.servers === 1 ? 'localEnsemble.serverName' : 'localEnsemble.ensembleName'));
+    const name =
+      options.name ??
+      freeName(labs.value, t(options.servers === 1 ? 'localEnsemble.serverName' : 'localEnsemble.ensembleName'));
     try {
       return take(await backend().call('localEnsemble.create', { ...options, name }));
     } finally {

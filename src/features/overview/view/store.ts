@@ -1,11 +1,11 @@
 /** What each connection is used for: read while somebody looks at its overview. */
 
 import { defineStore } from 'pinia';
-import { shallowRef } from 'vue';
 import type { Inhabitant } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { windowShown } from '../../../app/view/base/window-shown.ts';
 import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
 export type { Inhabitant } from '../contract.ts';
@@ -63,22 +63,13 @@ export function newsAfter(
 
 export const useOverviewStore = defineStore('overview', () => {
   const connections = useConnectionsStore();
-  const byConnection = shallowRef<ReadonlyMap<string, OverviewFacts>>(new Map());
   const timers = new Map<string, ReturnType<typeof setTimeout>>();
-
-  const of = (connectionId: string): OverviewFacts => byConnection.value.get(connectionId) ?? NOTHING;
-  const put = (connectionId: string, part: Partial<OverviewFacts>): void => {
-    byConnection.value = new Map(byConnection.value).set(connectionId, { ...of(connectionId), ...part });
-  };
+  const { of, put } = useConnectionState(NOTHING, leave);
 
   function leave(connectionId: string): void {
     clearTimeout(timers.get(connectionId));
     timers.delete(connectionId);
   }
-  connections.onClosed((connectionId) => {
-    leave(connectionId);
-    byConnection.value = new Map([...byConnection.value].filter(([id]) => id !== connectionId));
-  });
 
   async function refresh(connectionId: string): Promise<void> {
     if (connections.byId.get(connectionId)?.state !== 'connected') return;

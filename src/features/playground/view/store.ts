@@ -1,15 +1,9 @@
 /** Locks and their like, tried out by two clients on a local ensemble: what is tried where, and how each stands. */
 
 import { defineStore } from 'pinia';
-import { shallowRef } from 'vue';
-import {
-  PRACTICE_RECIPES,
-  type PracticeClient,
-  type PracticeRecipe,
-  type PracticeWho,
-} from '../contract.ts';
+import { PRACTICE_RECIPES, type PracticeClient, type PracticeRecipe, type PracticeWho } from '../contract.ts';
 import { backend } from '../../../app/view/stores/backend.ts';
-import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
 
 export { PRACTICE_CLIENTS as CLIENTS, PRACTICE_RECIPES as RECIPES } from '../contract.ts';
 export type { PracticeClient, PracticeRecipe, PracticeWho } from '../contract.ts';
@@ -35,16 +29,9 @@ export interface Practice {
 const BEGINNING: Practice = { recipe: PRACTICE_RECIPES[0], paths: PATHS, clients: [] };
 
 export const usePracticeStore = defineStore('practice', () => {
-  const byConnection = shallowRef<ReadonlyMap<string, Practice>>(new Map());
-  const of = (connectionId: string): Practice => byConnection.value.get(connectionId) ?? BEGINNING;
-  const put = (connectionId: string, part: Partial<Practice>): void => {
-    byConnection.value = new Map(byConnection.value).set(connectionId, { ...of(connectionId), ...part });
-  };
+  const { of, put } = useConnectionState(BEGINNING);
 
   backend().on('playground.changed', ({ connectionId, clients }) => put(connectionId, { clients }));
-  useConnectionsStore().onClosed((connectionId) => {
-    byConnection.value = new Map([...byConnection.value].filter(([id]) => id !== connectionId));
-  });
 
   /** What runs already, in another window perhaps. @throws ApiError */
   const load = async (connectionId: string): Promise<void> =>

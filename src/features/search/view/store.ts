@@ -4,6 +4,7 @@ import { defineStore } from 'pinia';
 import { effectScope, markRaw, shallowReactive, watch } from 'vue';
 import type { Hit, SpaceReport } from '../contract.ts';
 import { backend } from '../../../app/view/stores/backend.ts';
+import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { Walk } from './walk.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
@@ -72,7 +73,7 @@ export const useSearchStore = defineStore('search', () => {
     return own;
   }
 
-  connections.onClosed((connectionId) => {
+  onConnectionClosed((connectionId) => {
     states.get(connectionId)?.end();
     states.delete(connectionId);
   });

@@ -1,12 +1,12 @@
 /** The clients of each connection's ensemble: asked for while somebody looks at them, and kept as they were. */
 
 import { defineStore } from 'pinia';
-import { shallowRef } from 'vue';
 import type { Params, Result } from '../../../app/contract/contract.ts';
 import type { SessionsReport } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { windowShown } from '../../../app/view/base/window-shown.ts';
 import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
@@ -68,20 +68,14 @@ function createPoller(refresh: (connectionId: string) => Promise<void>) {
 export const useSessionsStore = defineStore('sessions', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
-  const byConnection = shallowRef<ReadonlyMap<string, SessionsFacts>>(new Map());
   const asking = new Set<string>();
 
-  const of = (connectionId: string): SessionsFacts => byConnection.value.get(connectionId) ?? NOTHING;
-  const put = (connectionId: string, part: Partial<SessionsFacts>): void => {
-    if (connections.byId.has(connectionId))
-      byConnection.value = new Map(byConnection.value).set(connectionId, { ...of(connectionId), ...part });
-  };
-
   const { start: look, stop: leave } = createPoller(refresh);
-  connections.onClosed((connectionId) => {
-    leave(connectionId);
-    byConnection.value = new Map([...byConnection.value].filter(([id]) => id !== connectionId));
-  });
+  const state = useConnectionState(NOTHING, leave);
+  const { of } = state;
+  const put = (connectionId: string, part: Partial<SessionsFacts>): void => {
+    if (connections.byId.has(connectionId)) state.put(connectionId, part);
+  };
 
   /** One round at a time; what a person asks for goes on to be shown as theirs. */
   async function refresh(connectionId: string, wish: Wish = {}): Promise<void> {

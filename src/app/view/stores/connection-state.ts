@@ -1,0 +1,47 @@
+/** State that a store keeps for each connection, and its cleanup when the connection closes. */
+
+import { shallowRef, type ShallowRef } from 'vue';
+import { useConnectionsStore } from './connections.ts';
+import { deleteEntry, setEntry } from './map-ref.ts';
+
+export interface PerConnectionState<T> {
+  /** Has only the connections whose state was written. */
+  readonly byConnection: Readonly<ShallowRef<ReadonlyMap<string, T>>>;
+  /** Returns the connection's state, or the initial state if none was written. */
+  readonly of: (connectionId: string) => T;
+  /** Replaces the connection's state. */
+  readonly set: (connectionId: string, state: T) => void;
+  /** Replaces the given fields of the connection's state and keeps the others. */
+  readonly put: (connectionId: string, fields: Partial<T>) => void;
+}
+
+/** Calls `listener` synchronously after a connection has left the connections store, in order of registration. */
+export function onConnectionClosed(listener: (connectionId: string) => void): void {
+  useConnectionsStore().onClosed(listener);
+}
+
+/**
+ * Keeps one immutable value for each connection, and deletes it when the connection closes. Call it in a store's setup.
+ *
+ * @param cleanUp stops the timers and requests of a closed connection; it runs before the value is deleted
+ */
+export function useConnectionState<T extends object>(
+  initial: T,
+  cleanUp?: (connectionId: string) => void,
+): PerConnectionState<T> {
+  const byConnection = shallowRef<ReadonlyMap<string, T>>(new Map());
+  const of = (connectionId: string): T => byConnection.value.get(connectionId) ?? initial;
+  const set = (connectionId: string, state: T): void => setEntry(byConnection, connectionId, state);
+
+  onConnectionClosed((connectionId) => {
+    cleanUp?.(connectionId);
+    deleteEntry(byConnection, connectionId);
+  });
+
+  return {
+    byConnection,
+    of,
+    set,
+    put: (connectionId, fields) => set(connectionId, { ...of(connectionId), ...fields }),
+  };
+}
