@@ -1,12 +1,13 @@
 /** The tables of commands and views: what is read from them holds together. */
 
 import { describe, expect, test } from 'vitest';
-import { canDo, listCommandIds, commandRow, menuGroups } from '../../../src/app/view/base/commands.ts';
+import { canDo, listCommandIds, commandRow, isForStill, menuGroups } from '../../../src/app/view/base/commands.ts';
 import { listKeyBindings } from '../../../src/app/view/base/key-bindings.ts';
 import { closeTab, isView, NO_TABS, openTab } from '../../../src/app/view/base/tab-set.ts';
 import { viewsOf } from '../../../src/app/view/base/views.ts';
 import { nameOfCommand } from '../../../src/app/view/i18n/command-name.ts';
 import { i18n } from '../../../src/app/view/i18n/i18n.ts';
+import { findDialog } from '../../../src/app/view/stores/dialogs.ts';
 import './load-features.ts';
 
 describe('commands', () => {
@@ -17,6 +18,26 @@ describe('commands', () => {
         .filter((id) => id !== 'showMenu')
         .toSorted(),
     );
+  });
+
+  test('the commands of features take their positions among those of the app', () => {
+    expect(menuGroups('file')[0]).toEqual(['newConnection', 'openFile', 'startLocalEnsemble', 'startLocalServer']);
+    expect(menuGroups('node').map((group) => group.join(' '))).toEqual([
+      'refreshBranch readNewest searchBelow spaceBelow',
+      'createChild renameNode watchNode deleteNode',
+      'exportNode importNode copyNode moveNode compareNode setAclBelow editQuota asConfiguration subtreeHistory',
+      'copyPath copyName',
+      'collapseAll',
+    ]);
+  });
+
+  test('a command that needs a live ensemble is offered only on the file formats that it lists', () => {
+    expect(['dataDir', 'json', undefined].map((format) => isForStill('exportNode', format))).toEqual([
+      true,
+      false,
+      false,
+    ]);
+    expect([isForStill('importNode', 'dataDir'), isForStill('copyNode', 'json')]).toEqual([false, true]);
   });
 
   test('nothing is changed on a read-only connection, and the root stays', () => {
@@ -46,7 +67,22 @@ describe('commands', () => {
   });
 });
 
+test('a registered dialog gets its props from the request', () => {
+  const node = { connectionId: 'c', path: '/a' };
+  expect(findDialog({ kind: 'quota', ...node })?.props).toEqual({ key: '/a', ...node });
+  expect(findDialog({ kind: 'transfer', what: 'copy', ...node })?.props).toEqual({ kind: 'copy', ...node });
+  expect(findDialog({ kind: 'settings' })).toBeUndefined();
+});
+
 describe('views', () => {
+  test('they are listed by their order, not by the order of the features', () => {
+    expect(
+      viewsOf(undefined, 'tab')
+        .map(({ name }) => name)
+        .join(' '),
+    ).toBe('overview search health changes sessions locks services space configuration lab products comparisons');
+  });
+
   test('the command that shows one has a name, and its keys are nobody else’s', () => {
     const taken = [
       ...listKeyBindings().flatMap(({ keys }) => keys),

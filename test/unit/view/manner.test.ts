@@ -1,7 +1,7 @@
-/** The same thing is said and done in one way: "One manner" in src/app/view/README.md. */
+/** The same thing is said and done in one way: "Conventions" in src/app/view/README.md. */
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, sep } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { nextTick, ref } from 'vue';
 import type { SpaceReport } from '../../../src/features/search/contract.ts';
@@ -16,10 +16,11 @@ import { useFormat } from '../../../src/app/view/i18n/use-format.ts';
 import { en, zhCn } from '../../support/messages.ts';
 import { textsOf } from './message-texts.ts';
 
-const VIEW = join(import.meta.dirname, '../../../src/view');
-const sources = readdirSync(VIEW, { recursive: true, encoding: 'utf8' })
-  .filter((file) => /^(base|components|pages|stores).*\.(ts|vue)$/.test(file))
-  .map((file) => ({ name: basename(file), text: readFileSync(join(VIEW, file), 'utf8') }));
+const SRC = join(import.meta.dirname, '../../../src');
+const UI_FILE = /^(app\/view\/(base|components|pages|stores)|features\/[^/]+\/view)\/.*\.(ts|vue)$/;
+const sources = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
+  .filter((file) => UI_FILE.test(file.replaceAll(sep, '/')))
+  .map((file) => ({ name: basename(file), text: readFileSync(join(SRC, file), 'utf8') }));
 const english = textsOf(en);
 const chinese = textsOf(zhCn);
 

@@ -1,15 +1,20 @@
 /** What Enter does right after the palette was opened, or something was typed into it. */
 
 import { expect, test } from 'vitest';
+import { listCommandIds } from '../../../src/app/view/base/commands.ts';
 import { destroys, firstChosen, paletteOrder } from '../../../src/app/view/base/palette-order.ts';
-import { en } from '../../../src/app/view/i18n/en/index.ts';
-import { zhCn } from '../../../src/app/view/i18n/zh-cn/index.ts';
+import { nameOfCommand } from '../../../src/app/view/i18n/command-name.ts';
+import { en, zhCn } from '../../support/messages.ts';
+import { textsOf } from './message-texts.ts';
 import './load-features.ts';
 
-const ALL = { en: en.command, 'zh-CN': zhCn.command };
+const ALL = { en: textsOf(en), 'zh-CN': textsOf(zhCn) };
 
 test.each(['en', 'zh-CN'] as const)('nothing that destroys is chosen by itself, whatever is typed (%s)', (language) => {
-  const entries = Object.entries(ALL[language]).map(([command, title]) => ({ command, title }));
+  const entries = listCommandIds().map((command) => ({
+    command,
+    title: ALL[language].get(nameOfCommand(command)) ?? '',
+  }));
   const parts = new Set(
     entries.flatMap(({ title }) =>
       Array.from({ length: title.length }, (_, at) =>

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { commandRow } from '../../../src/app/view/base/commands.ts';
 import { readConnectString } from '../../../src/app/view/base/connect-string.ts';
 import {
   commandFor,
@@ -10,7 +11,7 @@ import {
 import { completionQuery, completions, tidyPath } from '../../../src/app/view/base/path-completion.ts';
 import { ScrollMap } from '../../../src/app/view/base/tree/scroll-map.ts';
 import { typeaheadRow } from '../../../src/app/view/base/tree/typeahead.ts';
-import { en } from '../../../src/app/view/i18n/en/index.ts';
+import { en } from '../../support/messages.ts';
 import './load-features.ts';
 
 const plain = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
@@ -23,7 +24,7 @@ describe('key bindings', () => {
   });
 
   test('every command has a name', () => {
-    for (const { command } of listKeyBindings()) expect(en.command).toHaveProperty(command);
+    for (const { command } of listKeyBindings()) expect(en).toHaveProperty(commandRow(command)?.title ?? command);
   });
 
   test('Mod is Control, and Command on a Mac', () => {

@@ -15,7 +15,7 @@ const subjects = computed(() => SUBJECTS.map((value) => ({ value, label: t(`comp
 </script>
 
 <template>
-  <ViewPage :label="t('view.comparisons.name')" :title="t(`comparisons.${subject}.title`)">
+  <ViewPage :label="t('comparisons.view.comparisons.name')" :title="t(`comparisons.${subject}.title`)">
     <template #tools><Switch v-model="subject" :label="t('comparisons.subject')" :options="subjects" /></template>
     <template #about
       ><span>{{ t(`comparisons.${subject}.about`) }}</span></template

@@ -13,8 +13,8 @@ declare module '../../../app/view/base/views.ts' {
 }
 
 registerView('comparisons', {
-  title: 'view.comparisons.name',
-  commandTitle: 'view.comparisons.show',
+  title: 'comparisons.view.comparisons.name',
+  commandTitle: 'comparisons.view.comparisons.show',
   order: 120,
   icon: Scale,
   place: 'tab',

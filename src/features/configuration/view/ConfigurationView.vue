@@ -164,7 +164,7 @@ watch(
 
 <template>
   <ViewPage
-    :label="t('view.configuration.name')"
+    :label="t('configuration.view.configuration.name')"
     :title="title"
     :waiting="report === null && own.here?.busy"
     :failure="own.here?.failure"

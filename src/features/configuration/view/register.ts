@@ -35,8 +35,8 @@ sourceMovedListeners.add((connectionId) => {
 });
 
 registerView('configuration', {
-  title: 'view.configuration.name',
-  commandTitle: 'view.configuration.show',
+  title: 'configuration.view.configuration.name',
+  commandTitle: 'configuration.view.configuration.show',
   order: 90,
   icon: SlidersHorizontal,
   place: 'tab',
@@ -47,8 +47,8 @@ registerView('configuration', {
 });
 
 registerNodeCommand('asConfiguration', {
-  title: 'command.asConfiguration',
-  menuTitle: 'tree.menu.asConfiguration',
+  title: 'configuration.command.asConfiguration',
+  menuTitle: 'configuration.menu.asConfiguration',
   icon: SlidersHorizontal,
   menu: 'node:subtree',
   order: 80,

@@ -12,8 +12,8 @@ declare module '../../../app/view/base/views.ts' {
 }
 
 registerView('console', {
-  title: 'view.console.name',
-  commandTitle: 'view.console.show',
+  title: 'console.view.console.name',
+  commandTitle: 'console.view.console.show',
   order: 160,
   icon: Terminal,
   place: 'panel',

@@ -21,8 +21,8 @@ sourceMovedListeners.add((connectionId) => {
 });
 
 registerView('locks', {
-  title: 'view.locks.name',
-  commandTitle: 'view.locks.show',
+  title: 'coordination.view.locks.name',
+  commandTitle: 'coordination.view.locks.show',
   order: 60,
   icon: Lock,
   place: 'tab',
@@ -30,8 +30,8 @@ registerView('locks', {
 });
 
 registerView('services', {
-  title: 'view.services.name',
-  commandTitle: 'view.services.show',
+  title: 'coordination.view.services.name',
+  commandTitle: 'coordination.view.services.show',
   order: 70,
   icon: Server,
   place: 'tab',

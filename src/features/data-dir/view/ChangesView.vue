@@ -127,7 +127,7 @@ function openLife(path: string): void {
 </script>
 
 <template>
-  <ViewPage :label="t('view.changes.name')" :title="title" :waiting="found.busy">
+  <ViewPage :label="t('dataDir.view.changes.name')" :title="title" :waiting="found.busy">
     <template #about>
       <span>{{ t('dataDir.changes.about') }}</span>
       <button v-if="olderThan !== null" type="button" class="link" @click="olderThan = null">
@@ -154,7 +154,7 @@ function openLife(path: string): void {
     <DataTable
       v-else-if="rows.length > 0"
       v-model:selected="selected"
-      :label="t('view.changes.name')"
+      :label="t('dataDir.view.changes.name')"
       :columns="columns"
       :rows="rows"
       :key-of="(row) => String(row.zxid)"

@@ -33,8 +33,8 @@ fileOpenedListeners.add(({ connectionId, source }, from) => {
 });
 
 registerView('changes', {
-  title: 'view.changes.name',
-  commandTitle: 'view.changes.show',
+  title: 'dataDir.view.changes.name',
+  commandTitle: 'dataDir.view.changes.show',
   order: 40,
   icon: Clock,
   place: 'tab',

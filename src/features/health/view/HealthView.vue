@@ -108,7 +108,7 @@ const saving = computed(() =>
 
 <template>
   <ViewPage
-    :label="t('view.health.name')"
+    :label="t('health.view.health.name')"
     :title="title"
     :waiting="state?.atMs == null && app.settings.clusterPollMs > 0"
     :failure="failure"

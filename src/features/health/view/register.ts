@@ -20,8 +20,8 @@ declare module '../../../app/view/base/views.ts' {
 alarmSources.add(listStatusAlarms);
 
 registerView('health', {
-  title: 'view.health.name',
-  commandTitle: 'view.health.show',
+  title: 'health.view.health.name',
+  commandTitle: 'health.view.health.show',
   order: 30,
   icon: ChartLine,
   place: 'tab',

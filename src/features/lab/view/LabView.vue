@@ -44,9 +44,9 @@ watch(
   <StagePage v-if="lab && connection" :key="lab.labId" :lab="lab" :session="formatId(connection.sessionId)">
     <p v-if="mayPractise(connection)">
       <Button :icon="Scale" @click="workbench.openView(connectionId, 'comparisons')">{{
-        t('view.comparisons.name')
+        t('comparisons.view.comparisons.name')
       }}</Button>
-      <span>{{ t('view.comparisons.show') }}</span>
+      <span>{{ t('comparisons.view.comparisons.show') }}</span>
     </p>
   </StagePage>
 </template>

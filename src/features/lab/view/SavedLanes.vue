@@ -14,7 +14,7 @@ const outside = computed(() => saved.events.some(({ kind }) => kind === 'role'))
 </script>
 
 <template>
-  <ViewPage :label="t('view.lab.name')" :title="t('lab.savedTitle', { name: saved.name })">
+  <ViewPage :label="t('lab.view.lab.name')" :title="t('lab.savedTitle', { name: saved.name })">
     <template #tools
       ><Button size="small" @click="emit('close')">{{ t('lab.closeSaved') }}</Button></template
     >

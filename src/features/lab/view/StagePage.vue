@@ -140,7 +140,7 @@ const items = computed<MenuItem[]>(() => {
     <ErrorNote v-if="shown.failure" :failure="shown.failure" />
     <UnopenedNote v-if="shown.unopened" :failure="shown.unopened" />
   </EmptyState>
-  <ViewPage v-else class="stage" :label="t('view.lab.name')" :title="title">
+  <ViewPage v-else class="stage" :label="t('lab.view.lab.name')" :title="title">
     <template #tools>
       <Menu :items="items" align="end"
         ><Button size="small" variant="ghost">{{ t('lab.ensemble') }}</Button></Menu

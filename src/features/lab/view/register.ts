@@ -16,8 +16,8 @@ declare module '../../../app/view/base/views.ts' {
 }
 
 registerView('lab', {
-  title: 'view.lab.name',
-  commandTitle: 'view.lab.show',
+  title: 'lab.view.lab.name',
+  commandTitle: 'lab.view.lab.show',
   order: 100,
   icon: Microscope,
   place: 'tab',

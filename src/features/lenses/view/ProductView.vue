@@ -113,7 +113,9 @@ watch(
       :title="t('lenses.gone', { name, path: place.root })"
       :text="t('lenses.goneText')"
     >
-      <Button size="small" @click="workbench.openView(connectionId, 'products')">{{ t('view.products.show') }}</Button>
+      <Button size="small" @click="workbench.openView(connectionId, 'products')">{{
+        t('lenses.view.products.show')
+      }}</Button>
     </EmptyState>
     <template v-if="report">
       <ul :aria-label="t('lenses.findings')">

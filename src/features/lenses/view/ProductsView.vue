@@ -50,8 +50,8 @@ onMounted(() => void lenses.find(connectionId));
 
 <template>
   <ViewPage
-    :label="t('view.products.name')"
-    :title="found.search ? count('lenses.recognised', found.products.length) : t('view.products.name')"
+    :label="t('lenses.view.products.name')"
+    :title="found.search ? count('lenses.recognised', found.products.length) : t('lenses.view.products.name')"
     :waiting="!found.search && found.busy"
     :failure="found.failure"
     :failed="t('lenses.livesFailed')"
@@ -72,7 +72,7 @@ onMounted(() => void lenses.find(connectionId));
     </template>
     <DataTable
       v-if="found.products.length > 0"
-      :label="t('view.products.name')"
+      :label="t('lenses.view.products.name')"
       :columns="columns"
       :rows="found.products"
       :key-of="subjectOf"

@@ -31,8 +31,8 @@ sourceMovedListeners.add((connectionId) => {
 });
 
 registerView('products', {
-  title: 'view.products.name',
-  commandTitle: 'view.products.show',
+  title: 'lenses.view.products.name',
+  commandTitle: 'lenses.view.products.show',
   order: 110,
   icon: Share2,
   place: 'tab',

@@ -31,8 +31,8 @@ declare module '../../../app/view/stores/dialogs.ts' {
 localEnsembleSources.add(() => useLocalEnsemblesStore().labs);
 serverControlProviders.add(useServerControls);
 
-registerCommand('startLocalEnsemble', { title: 'command.startLocalEnsemble', menu: 'file:new' });
-registerCommand('startLocalServer', { title: 'command.startLocalServer', menu: 'file:new' });
+registerCommand('startLocalEnsemble', { title: 'localEnsemble.command.startLocalEnsemble', menu: 'file:new' });
+registerCommand('startLocalServer', { title: 'localEnsemble.command.startLocalServer', menu: 'file:new' });
 registerDialog('serverFiles', ({ labId, serverId }) => withProps(ServerFilesDialog, { labId, serverId }));
 
 startHooks.add(() => useLocalEnsemblesStore().start());

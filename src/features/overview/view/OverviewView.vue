@@ -189,7 +189,7 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
           <h3 class="part-title">
             {{ t('overview.lives')
             }}<button type="button" class="link" @click="workbench.openView(connectionId, 'products')">
-              {{ t('view.products.name') }}
+              {{ t('lenses.view.products.name') }}
             </button>
           </h3>
           <ErrorNote

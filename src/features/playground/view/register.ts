@@ -16,8 +16,8 @@ declare module '../../../app/view/base/views.ts' {
 recipeToolsSlot.addLazy(() => import('./TryButton.vue'));
 
 registerView('practice', {
-  title: 'view.practice.name',
-  commandTitle: 'view.practice.show',
+  title: 'playground.view.practice.name',
+  commandTitle: 'playground.view.practice.show',
   order: 170,
   icon: FlaskConical,
   place: 'panel',

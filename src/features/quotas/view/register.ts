@@ -25,7 +25,7 @@ const QuotaDialog = defineAsyncComponent(() => import('./QuotaDialog.vue'));
 registerDialog('quota', ({ connectionId, path }) => withProps(QuotaDialog, { key: path, connectionId, path }));
 
 registerNodeCommand('editQuota', {
-  title: 'command.editQuota',
+  title: 'quotas.command.editQuota',
   icon: Ruler,
   menu: 'node:subtree',
   order: 70,

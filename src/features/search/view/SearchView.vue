@@ -130,7 +130,7 @@ watch(
 </script>
 
 <template>
-  <section class="search" :aria-label="t('view.search.name')">
+  <section class="search" :aria-label="t('search.view.search.name')">
     <div class="top">
       <SearchField
         ref="field"

@@ -40,8 +40,8 @@ sourceMovedListeners.add((connectionId) => {
 });
 
 registerView('search', {
-  title: 'view.search.name',
-  commandTitle: 'view.search.show',
+  title: 'search.view.search.name',
+  commandTitle: 'search.view.search.show',
   order: 20,
   icon: Search,
   place: 'tab',
@@ -51,8 +51,8 @@ registerView('search', {
 });
 
 registerView('space', {
-  title: 'view.space.name',
-  commandTitle: 'view.space.show',
+  title: 'search.view.space.name',
+  commandTitle: 'search.view.space.show',
   order: 80,
   icon: ChartPie,
   place: 'tab',
@@ -60,7 +60,7 @@ registerView('space', {
 });
 
 registerNodeCommand('searchBelow', {
-  title: 'command.searchBelow',
+  title: 'search.command.searchBelow',
   icon: Search,
   menu: 'node:read',
   when: onNode,
@@ -69,11 +69,14 @@ registerNodeCommand('searchBelow', {
 });
 
 registerNodeCommand('spaceBelow', {
-  title: 'command.spaceBelow',
+  title: 'search.command.spaceBelow',
   icon: ChartPie,
   menu: 'node:read',
   when: onNode,
   run: ({ connectionId, path }) => useSearchStore().showSpace(connectionId, path),
 });
 
-nameSearches.add((connectionId, filter) => useSearchStore().showSearch(connectionId, filter, 'run'));
+nameSearches.add({
+  label: 'search.wholeTree',
+  run: (connectionId, filter) => useSearchStore().showSearch(connectionId, filter, 'run'),
+});

@@ -105,7 +105,7 @@ whileOnScreen(
 
 <template>
   <ViewPage
-    :label="t('view.sessions.name')"
+    :label="t('sessions.view.sessions.name')"
     :title="title"
     :waiting="report === null"
     :failure="facts.failure"
@@ -146,7 +146,7 @@ whileOnScreen(
       <DataTable
         v-else
         v-model:selected="selected"
-        :label="t('view.sessions.name')"
+        :label="t('sessions.view.sessions.name')"
         :columns="columns"
         :rows="rows"
         filtered

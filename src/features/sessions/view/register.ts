@@ -19,8 +19,8 @@ ephemeralOwnerLinks.add({
 });
 
 registerView('sessions', {
-  title: 'view.sessions.name',
-  commandTitle: 'view.sessions.show',
+  title: 'sessions.view.sessions.name',
+  commandTitle: 'sessions.view.sessions.show',
   order: 50,
   icon: Users,
   place: 'tab',

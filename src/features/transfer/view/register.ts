@@ -40,7 +40,7 @@ const openForSelection =
     useDialogsStore().open({ kind: 'transfer', what, connectionId, exact: found !== undefined, ...together(paths) });
 
 registerNodeCommand('exportNode', {
-  title: 'command.exportNode',
+  title: 'transfer.command.exportNode',
   icon: Download,
   menu: 'node:subtree',
   order: 10,
@@ -51,7 +51,7 @@ registerNodeCommand('exportNode', {
 });
 
 registerNodeCommand('importNode', {
-  title: 'command.importNode',
+  title: 'transfer.command.importNode',
   icon: Upload,
   menu: 'node:subtree',
   order: 20,
@@ -62,8 +62,8 @@ registerNodeCommand('importNode', {
 });
 
 registerNodeCommand('copyNode', {
-  title: 'command.copyNode',
-  menuTitle: 'tree.menu.copyNode',
+  title: 'transfer.command.copyNode',
+  menuTitle: 'transfer.menu.copyNode',
   icon: FolderInput,
   menu: 'node:subtree',
   order: 30,
@@ -72,8 +72,8 @@ registerNodeCommand('copyNode', {
 });
 
 registerNodeCommand('moveNode', {
-  title: 'command.moveNode',
-  menuTitle: 'tree.menu.moveNode',
+  title: 'transfer.command.moveNode',
+  menuTitle: 'transfer.menu.moveNode',
   icon: MoveRight,
   menu: 'node:subtree',
   order: 40,
@@ -84,8 +84,8 @@ registerNodeCommand('moveNode', {
 });
 
 registerNodeCommand('compareNode', {
-  title: 'command.compareNode',
-  menuTitle: 'tree.menu.compareNode',
+  title: 'transfer.command.compareNode',
+  menuTitle: 'transfer.menu.compareNode',
   icon: GitCompare,
   menu: 'node:subtree',
   order: 50,

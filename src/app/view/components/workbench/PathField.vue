@@ -43,6 +43,7 @@ const {
 const emit = defineEmits<{ go: [path: string]; leave: []; search: [] }>();
 const { t } = useText();
 const whyBad = usePathProblem();
+const [nameSearch] = nameSearches.items;
 const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
 const listbox = useTemplateRef<HTMLElement>('listbox');
@@ -88,7 +89,7 @@ function search(): void {
   const words = typed.value.trim().split(/\s+/);
   input.value?.blur();
   emit('search');
-  nameSearches.items[0]?.(
+  nameSearch?.run(
     connectionId,
     words
       .map((word, at) => `${at < words.length - 1 || word.includes('/') ? 'path' : 'name'} ${asToken(word)}`)
@@ -223,7 +224,7 @@ defineExpose({ focus: () => input.value?.focus() });
           @click="go(choice)"
         >
           <Search v-if="choice === SEARCH" class="sign" :size="12" aria-hidden="true" />
-          {{ choice === SEARCH ? t('search.wholeTree', { text: typed.trim() }) : visible(choice) }}
+          {{ choice === SEARCH ? nameSearch && t(nameSearch.label, { text: typed.trim() }) : visible(choice) }}
           <Star
             v-if="favourites.includes(choice)"
             class="sign"

@@ -6,6 +6,7 @@ import type { BoundComponent } from '../../base/bound-component.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
 import { defineSlot } from '../../base/slot.ts';
 import type { ViewName, ViewTab } from '../../i18n/command-name.ts';
+import type { MessageKey } from '../../i18n/i18n.ts';
 
 /** Beside a name: a figure, what it means, and whether it is one of trouble. */
 export interface Count {
@@ -54,4 +55,8 @@ export interface ManagedServers {
 export const serverManagers = defineExtensionPoint<(connection: ConnectionState) => ManagedServers | undefined>();
 
 /** Runs the filter that the path field builds from a typed name. Only the first item is used. */
-export const nameSearches = defineExtensionPoint<(connectionId: string, filter: string) => void>();
+export const nameSearches = defineExtensionPoint<{
+  /** The label of the choice that starts the search. */
+  readonly label: MessageKey;
+  readonly run: (connectionId: string, filter: string) => void;
+}>();

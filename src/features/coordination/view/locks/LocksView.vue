@@ -175,7 +175,7 @@ whileOnScreen(
 
 <template>
   <ViewPage
-    :label="t('view.locks.name')"
+    :label="t('coordination.view.locks.name')"
     :title="title"
     :waiting="facts.report === null"
     :failure="facts.failure"
@@ -208,7 +208,7 @@ whileOnScreen(
     <DataTable
       v-if="all.length > 0"
       :selected="selected"
-      :label="t('view.locks.name')"
+      :label="t('coordination.view.locks.name')"
       :columns="toldColumns"
       :rows="rows"
       filtered

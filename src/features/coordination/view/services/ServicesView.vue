@@ -138,7 +138,7 @@ whileOnScreen(
 
 <template>
   <ViewPage
-    :label="t('view.services.name')"
+    :label="t('coordination.view.services.name')"
     :title="title"
     :waiting="facts.report === null"
     :failure="facts.failure"
@@ -177,7 +177,7 @@ whileOnScreen(
     <DataTable
       v-if="services.length > 0"
       v-model:selected="selected"
-      :label="t('view.services.name')"
+      :label="t('coordination.view.services.name')"
       :columns="toldColumns"
       :rows="rows"
       filtered

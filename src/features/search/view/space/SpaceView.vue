@@ -93,7 +93,7 @@ watch(
 </script>
 
 <template>
-  <ViewPage :label="t('view.space.name')" :title="title" :waiting="!whole && walk.isUnderWay">
+  <ViewPage :label="t('search.view.space.name')" :title="title" :waiting="!whole && walk.isUnderWay">
     <template #tools>
       <WalkTools v-if="walk.isUnderWay || report?.estimated !== false" :walk="walk" />
       <Switch
