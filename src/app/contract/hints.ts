@@ -1,6 +1,7 @@
 /**
  * What a failure may tell people to try: the keys of the view's messages that `Failure.hint` takes its value from,
- * as they stand there, `hint.` included. Every language has a text for each.
+ * as they stand there, `hint.` included. Every language has a text for each. A feature names its own hints in its
+ * `FailureTable`.
  */
 
 export const HINTS = [
@@ -63,7 +64,6 @@ export const HINTS = [
   /** An export that is no export, is broken, or is not there: another file, or the one it was made from. */
   'hint.checkFile',
   'hint.dataDir',
-  'hint.otherMoment',
   /** There is no such file, or it is none. */
   'hint.otherFile',
   /** The system lets this user not at the file. */

@@ -2,28 +2,14 @@
 
 import type { Reason } from '../../core/model/errors.ts';
 
-/** With `id`, it is of that local server; `cause` is a line of its log, shown beside the text. */
-export const REASONS = [
-  'endedCode',
-  'endedSignal',
-  'endedUnknown',
-  'startCode',
-  'startSignal',
-  'startUnknown',
-  'startSilent',
-  'noWrite',
-  'runsAlready',
-  'notMade',
-  'portClient',
-  'portQuorum',
-  'portElection',
-  'portChosen',
-  'portForbidden',
-  'portsTooHigh',
-  'secretsMissing',
-  'ancestorAclUnknown',
-] as const;
-export type ReasonName = (typeof REASONS)[number];
+export const REASONS = ['secretsMissing', 'ancestorAclUnknown'] as const;
+
+/** The names of the reasons by their owner. A feature adds its own by declaration merging, under its namespace. */
+export interface ReasonsByOwner {
+  app: (typeof REASONS)[number];
+}
+
+export type ReasonName = ReasonsByOwner[keyof ReasonsByOwner];
 
 /** @param params what fills the text in */
 export function reason(name: ReasonName, params: Reason['params']): Reason {

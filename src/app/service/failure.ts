@@ -4,10 +4,11 @@
  */
 
 import { errorMessage } from '../../core/base/thrown.ts';
+import type { FailureAdvice, FailureTable } from '../contract/failures.ts';
 import type { Hint } from '../contract/hints.ts';
 import type { Failure, FailureLayer } from '../contract/shapes.ts';
 import { UnsupportedError } from '../../core/model/capabilities.ts';
-import type { FailureCode } from '../../core/model/failure-codes.ts';
+import type { BuiltInFailureCode, FailureCode } from '../../core/model/failure-codes.ts';
 import { KeeperError, UsageError, ZooError, type Reason } from '../../core/model/errors.ts';
 
 interface Row {
@@ -17,7 +18,7 @@ interface Row {
 
 const row = (layer: FailureLayer, hint: Hint | null): Row => ({ layer, hint });
 
-const ROWS: Readonly<Record<FailureCode, Row>> = {
+const ROWS: Readonly<Record<BuiltInFailureCode, Row>> = {
   // Answers of the server.
   NoNode: row('node', 'hint.refresh'),
   NodeExists: row('node', 'hint.chooseOtherName'),
@@ -123,7 +124,6 @@ const ROWS: Readonly<Record<FailureCode, Row>> = {
   WatchConflict: row('request', 'hint.olderServer'),
   TooManyWatches: row('app', null),
   TooManyConnections: row('app', null),
-  TooManyParticipants: row('app', null),
   NotANumber: row('node', 'hint.checkPath'),
   NotLocal: row('request', null),
   Closed: row('session', 'hint.reopen'),
@@ -134,18 +134,7 @@ const ROWS: Readonly<Record<FailureCode, Row>> = {
   KerberosFailed: row('auth', null),
   BadConnectionFile: row('request', null),
   UnknownWatch: row('app', null),
-  UnknownLab: row('app', null),
-  NameMismatch: row('request', null),
-  TooManyLabs: row('app', null),
-  BadLabScript: row('request', null),
-  LabStepFailed: row('request', null),
-  LabRuns: row('request', null),
   PortTaken: row('request', null),
-  NoFreePort: row('app', null),
-  BadLabId: row('app', 'hint.report'),
-  EnsembleDirectory: row('app', null),
-  NoZooKeeper: row('request', null),
-  NoJava: row('request', null),
   PreviewUnknown: row('request', 'hint.newPreview'),
   MaskedAcl: row('permission', 'hint.addAuth'),
   BadTtl: row('request', null),
@@ -170,11 +159,7 @@ const ROWS: Readonly<Record<FailureCode, Row>> = {
   FileFailed: row('app', 'hint.checkDisk'),
   FileExists: row('request', 'hint.chooseOtherName'),
   Unreachable: row('socket', 'hint.checkServer'),
-  KindsUnknown: row('request', null),
-  ClientsUnknown: row('request', null),
   BadDataDirectory: row('request', 'hint.dataDir'),
-  NoSuchMoment: row('request', 'hint.otherMoment'),
-  NothingToPutBack: row('request', 'hint.otherMoment'),
   NotInFile: row('request', 'hint.checkFile'),
   TooManyNodes: row('request', null),
   NotCopied: row('request', null),
@@ -193,7 +178,6 @@ const ROWS: Readonly<Record<FailureCode, Row>> = {
   OtherEnsemble: row('request', null),
   HistoryDamaged: row('app', null),
   NotUndoable: row('request', null),
-  BadSampleTree: row('app', 'hint.report'),
 };
 
 /** Where the reason tells more of what to try than the code does. */
@@ -215,6 +199,16 @@ const BY_KIND: Readonly<Record<ZooError['kind'], Row>> = {
   weather: row('session', 'hint.retry'),
   cancelled: row('app', null),
 };
+
+const adviceByCode = new Map<string, FailureAdvice>(Object.entries(ROWS));
+
+/** Adds the codes of a feature. The tables are constants, so every backend in the process may register them again. */
+export function registerFailures(table: FailureTable): void {
+  for (const [code, advice] of Object.entries(table)) {
+    if ((adviceByCode.get(code) ?? advice) !== advice) throw new Error(`The failure code ${code} is already in use.`);
+    adviceByCode.set(code, advice);
+  }
+}
 
 /**
  * The error, whole, for the view.
@@ -253,7 +247,7 @@ export function makeFailure(
   path: string | null = null,
   reason: Reason | null = null,
 ): Failure {
-  const { layer, hint } = ROWS[code];
+  const { layer, hint } = rowOf(code) ?? BY_KIND.usage;
   return {
     kind,
     code,
@@ -266,7 +260,7 @@ export function makeFailure(
   };
 }
 
-const rowOf = (code: string): Row | undefined => (Object.hasOwn(ROWS, code) ? ROWS[code as FailureCode] : undefined);
+const rowOf = (code: string): FailureAdvice | undefined => adviceByCode.get(code);
 
 function bugFailure(error: unknown, path: string | null): Failure {
   const name = error instanceof Error ? error.name : 'Unknown';

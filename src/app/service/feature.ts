@@ -1,6 +1,7 @@
 /** How a feature adds its calls, events and services to the backend. */
 
 import type { CommandName, Commands, Events } from '../contract/contract.ts';
+import type { FailureTable } from '../contract/failures.ts';
 import type { Handlers, HandlersOf } from './context.ts';
 import type { ServiceGraph } from './service-graph.ts';
 
@@ -8,6 +9,7 @@ import type { ServiceGraph } from './service-graph.ts';
 export interface BackendFeature {
   readonly commands: Partial<Commands>;
   readonly events?: Partial<Events>;
+  readonly failures?: FailureTable;
   readonly activate: (app: ServiceGraph) => Partial<Handlers>;
 }
 
@@ -15,6 +17,7 @@ interface FeatureDefinition<N extends CommandName> {
   /** The calls from the feature's contract. The dispatcher validates parameters against these schemas. */
   readonly commands: Pick<Commands, N>;
   readonly events?: Partial<Events>;
+  readonly failures?: FailureTable;
   /** Runs once at start-up. It creates the feature's services, adds its hooks and returns a handler for each call. */
   readonly activate: (app: ServiceGraph) => NoInfer<HandlersOf<N>>;
 }

@@ -12,6 +12,7 @@ import { APP_COMMANDS, APP_EVENTS, type Commands, type Events } from '../contrac
 import type { StartChoice } from './shell/app-service.ts';
 import type { WindowDesk } from './shell/window-desk.ts';
 import type { Handlers, ServiceEvent } from './context.ts';
+import { registerFailures } from './failure.ts';
 import type { BackendFeature } from './feature.ts';
 import { allHandlers } from './handlers.ts';
 import type { AccessSecrets, Ports } from './ports.ts';
@@ -69,6 +70,7 @@ export function createServices(ports: Ports, features: readonly BackendFeature[]
   const events = new Emitter<ServiceEvent>();
   let start: StartChoice | Promise<StartChoice> = { profileId: null, file: null };
 
+  for (const { failures = {} } of features) registerFailures(failures);
   const graph = createServiceGraph(ports, events);
   const { window, sources, profiles, needs, logins, connections, cluster, transfers, hooks } = graph;
   const appHandlers = allHandlers({ ...graph, start: () => start });

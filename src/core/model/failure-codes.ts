@@ -1,12 +1,22 @@
 /**
- * The codes of failures: one word each, for programs, logs and whoever writes to us. `services/failure.ts` has a layer
- * and a hint for each that the window can meet, and every language a text: one that is missing does not compile.
+ * The codes of failures: one word each, for programs, logs and whoever writes to us. Each code that the UI can show has a
+ * layer and a hint, in `app/service/failure.ts` or in its feature's contract, and a text in every language. A missing
+ * one does not compile.
  */
 
 import type { ErrorCodeName } from './error-code.ts';
 
 /** What the window can meet. */
-export type FailureCode =
+export type FailureCode = BuiltInFailureCode | FeatureFailureCode;
+
+/** A feature adds the table of its own codes by declaration merging, under its namespace. */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type -- Features add the members.
+export interface FeatureFailures {}
+
+type FeatureFailureCode = { [Feature in keyof FeatureFailures]: keyof FeatureFailures[Feature] }[keyof FeatureFailures];
+
+/** The codes of the core and the app, and those that unrelated features share. */
+export type BuiltInFailureCode =
   | Exclude<ErrorCodeName, 'Ok'>
   | ConnectionCode
   | TunnelCode
@@ -96,7 +106,6 @@ type RequestCode =
   | 'QueueFull'
   | 'WatchConflict'
   | 'MaskedAcl'
-  | 'NameMismatch'
   | 'PreviewUnknown'
   | 'SystemPath'
   | 'RootRefused'
@@ -107,24 +116,9 @@ type RequestCode =
   | 'InvalidParams'
   | 'NotANumber'
   | 'NotLocal'
-  | 'KindsUnknown'
-  | 'ClientsUnknown'
   | 'NotUndoable';
 
-type LocalServerCode =
-  | 'BadLabScript'
-  | 'LabStepFailed'
-  | 'UnknownLab'
-  | 'BadLabId'
-  | 'TooManyLabs'
-  | 'LabRuns'
-  | 'PortTaken'
-  | 'NoFreePort'
-  | 'NoZooKeeper'
-  | 'NoJava'
-  | 'EnsembleDirectory'
-  | 'LocalServerFailed'
-  | 'BadSampleTree';
+type LocalServerCode = 'PortTaken' | 'LocalServerFailed';
 
 type FileCode =
   | 'BadExport'
@@ -138,9 +132,7 @@ type FileCode =
   | 'NotCopied'
   | 'TooLargeAtOnce'
   | 'LogMismatch'
-  | 'BadDataDirectory'
-  | 'NoSuchMoment'
-  | 'NothingToPutBack';
+  | 'BadDataDirectory';
 
 type SecretCode =
   'NoMd5' | 'KerberosFailed' | 'SecretsMissing' | 'SecretsLocked' | 'WrongPassphrase' | 'KeychainFailed';
@@ -159,7 +151,6 @@ type AppCode =
   | 'BadConnectionFile'
   | 'TooManyWatches'
   | 'UnknownWatch'
-  | 'TooManyParticipants'
   | 'TooManyJobs'
   | 'UnknownJob'
   | 'JobRuns'

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
 import { FILE_PROBLEMS, REMEDIES, SKIP_REASONS } from './contract/file-problems.ts';
 import { command } from '../../app/contract/define.ts';
+import type { FailureTable } from '../../app/contract/failures.ts';
 import { ConnectionRef, Count, Id64, ZPath } from '../../app/contract/shapes.ts';
 import { SessionDeeds, TransferNode, WriteWork } from '../../app/contract/jobs.ts';
 
@@ -221,4 +222,15 @@ export const dataDirEvents = {
 declare module '../../app/contract/contract.ts' {
   interface Commands extends Readonly<typeof dataDirCommands> {}
   interface Events extends Readonly<typeof dataDirEvents> {}
+}
+
+export const dataDirFailures = {
+  NoSuchMoment: { layer: 'request', hint: 'hint.otherMoment' },
+  NothingToPutBack: { layer: 'request', hint: 'hint.otherMoment' },
+} as const satisfies FailureTable;
+
+declare module '../../core/model/failure-codes.ts' {
+  interface FeatureFailures {
+    dataDir: typeof dataDirFailures;
+  }
 }

@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import type { LabEvent } from '../../core/model/server-events.ts';
 import { command } from '../../app/contract/define.ts';
+import type { FailureTable } from '../../app/contract/failures.ts';
 import { LabServer } from '../local-ensemble/contract.ts';
 
 export const StageServer = v.object({
@@ -64,4 +65,14 @@ export const stageCommands = {
 
 declare module '../../app/contract/contract.ts' {
   interface Commands extends Readonly<typeof stageCommands> {}
+}
+
+export const labFailures = {
+  BadLabScript: { layer: 'request', hint: null },
+} as const satisfies FailureTable;
+
+declare module '../../core/model/failure-codes.ts' {
+  interface FeatureFailures {
+    lab: typeof labFailures;
+  }
 }

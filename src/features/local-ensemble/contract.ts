@@ -5,6 +5,7 @@
 
 import * as v from 'valibot';
 import { command } from '../../app/contract/define.ts';
+import type { FailureTable } from '../../app/contract/failures.ts';
 import { Count, FailureShape, Id64 } from '../../app/contract/shapes.ts';
 
 /** Whose servers: the embedded one, or Apache ZooKeeper on Java. Both run on the same files. */
@@ -142,4 +143,47 @@ export const labEvents = { 'localEnsemble.changed': Lab, 'localEnsemble.removed'
 declare module '../../app/contract/contract.ts' {
   interface Commands extends Readonly<typeof labCommands> {}
   interface Events extends Readonly<typeof labEvents> {}
+}
+
+export const localEnsembleFailures = {
+  LabStepFailed: { layer: 'request', hint: null },
+  UnknownLab: { layer: 'app', hint: null },
+  BadLabId: { layer: 'app', hint: 'hint.report' },
+  TooManyLabs: { layer: 'app', hint: null },
+  LabRuns: { layer: 'request', hint: null },
+  NameMismatch: { layer: 'request', hint: null },
+  NoFreePort: { layer: 'app', hint: null },
+  NoZooKeeper: { layer: 'request', hint: null },
+  NoJava: { layer: 'request', hint: null },
+  EnsembleDirectory: { layer: 'app', hint: null },
+  BadSampleTree: { layer: 'app', hint: 'hint.report' },
+} as const satisfies FailureTable;
+
+declare module '../../core/model/failure-codes.ts' {
+  interface FeatureFailures {
+    localEnsemble: typeof localEnsembleFailures;
+  }
+}
+
+declare module '../../app/contract/reasons.ts' {
+  interface ReasonsByOwner {
+    /** With `id`, it is of that local server; `cause` is a line of its log, shown beside the text. */
+    localEnsemble:
+      | 'endedCode'
+      | 'endedSignal'
+      | 'endedUnknown'
+      | 'startCode'
+      | 'startSignal'
+      | 'startUnknown'
+      | 'startSilent'
+      | 'noWrite'
+      | 'runsAlready'
+      | 'notMade'
+      | 'portClient'
+      | 'portQuorum'
+      | 'portElection'
+      | 'portChosen'
+      | 'portForbidden'
+      | 'portsTooHigh';
+  }
 }

@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { command } from '../../app/contract/define.ts';
+import type { FailureTable } from '../../app/contract/failures.ts';
 import { ConnectionRef, Count, FailureShape, Id64, ZPath } from '../../app/contract/shapes.ts';
 
 export const PRACTICE_RECIPES = ['lock', 'election', 'queue', 'counter', 'service'] as const;
@@ -82,4 +83,14 @@ export const practiceEvents = {
 declare module '../../app/contract/contract.ts' {
   interface Commands extends Readonly<typeof practiceCommands> {}
   interface Events extends Readonly<typeof practiceEvents> {}
+}
+
+export const playgroundFailures = {
+  TooManyParticipants: { layer: 'app', hint: null },
+} as const satisfies FailureTable;
+
+declare module '../../core/model/failure-codes.ts' {
+  interface FeatureFailures {
+    playground: typeof playgroundFailures;
+  }
 }

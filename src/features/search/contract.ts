@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { command } from '../../app/contract/define.ts';
+import type { FailureTable } from '../../app/contract/failures.ts';
 import { Count, StatShape, ZPath } from '../../app/contract/shapes.ts';
 import { WalkCounts } from '../../app/contract/scan.ts';
 
@@ -62,4 +63,15 @@ export const searchEvents = {
 declare module '../../app/contract/contract.ts' {
   interface Commands extends Readonly<typeof searchCommands> {}
   interface Events extends Readonly<typeof searchEvents> {}
+}
+
+export const searchFailures = {
+  KindsUnknown: { layer: 'request', hint: null },
+  ClientsUnknown: { layer: 'request', hint: null },
+} as const satisfies FailureTable;
+
+declare module '../../core/model/failure-codes.ts' {
+  interface FeatureFailures {
+    search: typeof searchFailures;
+  }
 }

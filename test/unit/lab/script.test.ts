@@ -10,6 +10,7 @@ import { WALKTHROUGHS } from '../../../src/features/lab/core/walkthroughs/walkth
 import { quoteWord } from '../../../src/core/model/command-words.ts';
 import type { UsageError } from '../../../src/core/model/errors.ts';
 import { causeIn } from '../../../src/app/view/i18n/causes.ts';
+import '../../../src/features/lab/view/messages.ts';
 
 test('cases, blanks, comments and line ends do not matter', () => {
   expect(

@@ -7,6 +7,7 @@ import { Stage, type StageParts } from '../../../src/features/lab/service/stage.
 import { Transcript } from '../../../src/features/lab/service/transcript.ts';
 import { createCancel } from '../../../src/core/tasks/cancel.ts';
 import { causeIn } from '../../../src/app/view/i18n/causes.ts';
+import '../../../src/features/lab/view/messages.ts';
 import { fakeClock, settle } from '../services/fake-clock.ts';
 
 /** The last step of a script that begins with the programs a and b. @param lines who says what, after how many ms */

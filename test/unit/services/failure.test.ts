@@ -12,7 +12,8 @@ import {
   UsageError,
   WireError,
 } from '../../../src/core/model/errors.ts';
-import { makeFailure, toFailure } from '../../../src/app/service/failure.ts';
+import { makeFailure, registerFailures, toFailure } from '../../../src/app/service/failure.ts';
+import { dataDirFailures } from '../../../src/features/data-dir/contract.ts';
 import * as v from 'valibot';
 
 describe('toFailure', () => {
@@ -64,6 +65,16 @@ describe('toFailure', () => {
       const { hint } = toFailure(new KeeperError(ErrorCode[name]));
       if (hint !== null) expect(HINTS).toContain(hint);
     }
+  });
+
+  test('a registered code of a feature gets its layer and hint, and cannot replace another code', () => {
+    registerFailures(dataDirFailures);
+    registerFailures(dataDirFailures);
+    expect(toFailure(new UsageError('NoSuchMoment', 'no'))).toMatchObject({
+      layer: 'request',
+      hint: 'hint.otherMoment',
+    });
+    expect(() => registerFailures({ NoNode: { layer: 'app', hint: null } })).toThrow('already in use');
   });
 
   test('what the door refuses can be tried again', () => {

@@ -1,20 +1,25 @@
 /** The languages say the same things, and no template says anything by itself. */
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { parse as parseVue } from 'vue/compiler-sfc';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { HINTS } from '../../../src/app/contract/hints.ts';
 import { REASONS } from '../../../src/app/contract/reasons.ts';
 import { ErrorCode, errorText } from '../../../src/core/model/error-code.ts';
 import { socketReason } from '../../../src/platform/network/socket-reason.ts';
-import { causeIn } from '../../../src/app/view/i18n/causes.ts';
+import { causeIn, listCausePatterns } from '../../../src/app/view/i18n/causes.ts';
 import { i18n, languageFor } from '../../../src/app/view/i18n/i18n.ts';
-import { zhCauses } from '../../../src/app/view/i18n/zh-cn/causes.ts';
+import { registerMessages } from '../../../src/app/view/i18n/messages.ts';
 import { en, zhCn } from '../../support/messages.ts';
 import { textsOf } from './message-texts.ts';
 
-const VIEW = join(import.meta.dirname, '../../../src/view');
+const SRC = join(import.meta.dirname, '../../../src');
+/** Every file below src, with forward slashes. */
+const sourceFiles = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
+  .map((file) => file.replaceAll(sep, '/'))
+  .sort();
+const MESSAGE_FILE = /\/view\/(i18n\/|messages\/|en\.ts|zh-cn\.ts)/;
 
 const english = textsOf(en);
 const chinese = textsOf(zhCn);
@@ -79,8 +84,25 @@ describe('messages', () => {
     for (const name of REASONS) expect(english.has(`reason.${name}`), name).toBe(true);
   });
 
+  test('every feature with English messages registers them under its own name', () => {
+    const features = sourceFiles.flatMap((file) => /^features\/([^/]+)\/view\/en\.ts$/.exec(file)?.[1] ?? []);
+    expect(features.length).toBeGreaterThan(10);
+    for (const name of features)
+      expect(en).toHaveProperty(name.replace(/-(.)/g, (_dash, letter: string) => letter.toUpperCase()));
+  });
+
+  test('the failure texts of features join those of the app', () => {
+    for (const key of ['error.NoSuchMoment', 'hint.otherMoment', 'reason.limit.ensembles', 'reason.limit.jobs'])
+      expect(i18n.global.te(key, 'en') && i18n.global.te(key, 'zh-CN'), key).toBe(true);
+    expect([...english.keys()].filter((key) => /^\w+\.failures\./.test(key))).toEqual([]);
+  });
+
+  test('a namespace cannot be registered twice', () => {
+    expect(() => registerMessages('quotas', { en: en.quotas, 'zh-CN': zhCn.quotas })).toThrow('already in use');
+  });
+
   test('every row of the live feed has a word', () => {
-    const told = sourcesOf('services').flatMap((text) => [
+    const told = sourcesOf(/\/service\//).flatMap((text) => [
       ...text.matchAll(/feed\s*\.add(Write\(|\(\{\s*kind: 'session',\s*type:)\s*'(\w+)'/g),
     ]);
     expect(told.length).toBeGreaterThan(5);
@@ -95,12 +117,11 @@ describe('messages', () => {
   });
 });
 
-/** The sources below a folder of src, but those of the view's texts. */
-function sourcesOf(folder: string): string[] {
-  const files = readdirSync(join(VIEW, '..', folder), { recursive: true, encoding: 'utf8' });
-  return files
-    .filter((file) => file.endsWith('.ts') && !file.includes('i18n'))
-    .map((file) => readFileSync(join(VIEW, '..', folder, file), 'utf8'));
+/** The TypeScript sources whose path below src matches, except the message files. */
+function sourcesOf(paths: RegExp): string[] {
+  return sourceFiles
+    .filter((file) => file.endsWith('.ts') && paths.test(file) && !MESSAGE_FILE.test(file))
+    .map((file) => readFileSync(join(SRC, file), 'utf8'));
 }
 
 describe('technical causes', () => {
@@ -137,22 +158,16 @@ describe('technical causes', () => {
     expect(causeIn('en', 'the connection was reset')).toBe('the connection was reset');
   });
 
+  test('the causes of the Lab are matched before those of the app, and those of other features after them', () => {
+    const patterns = listCausePatterns('zh-CN');
+    expect(patterns[0]).toBe('line {n}: “{text}”: {cause}');
+    expect(patterns.indexOf('its servers run: stop them first')).toBeGreaterThan(patterns.indexOf('interrupted'));
+  });
+
   test('none is there for what nobody says any more', () => {
-    const sources = [
-      'client',
-      'contract',
-      'hosts',
-      'lab',
-      'model',
-      'platform',
-      'recipes',
-      'services',
-      'transfer',
-      'view/api',
-    ]
-      .flatMap(sourcesOf)
-      .join('\n');
-    const parts = Object.keys(zhCauses)
+    // Causes come from the backend and the view's link to it. The embedded server only writes them to its log.
+    const sources = sourcesOf(/^(?!server\/|.*\/view\/(?!api\/))/).join('\n');
+    const parts = listCausePatterns('zh-CN')
       .flatMap((english) => english.split(/\{\w+\}/))
       .map((part) => part.trim());
     expect(parts.filter((part) => part !== '' && !sources.includes(part))).toEqual([]);
@@ -196,14 +211,12 @@ function literalsIn(node: TemplateNode): string[] {
 }
 
 describe('templates', () => {
-  const files = readdirSync(VIEW, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.vue'))
-    .sort();
+  const files = sourceFiles.filter((file) => file.endsWith('.vue'));
 
-  test('there are some', () => expect(files.length).toBeGreaterThan(30));
+  test('there are some', () => expect(files.length).toBeGreaterThan(200));
 
   test.each(files)('%s holds no literal text', (file) => {
-    const { descriptor } = parseVue(readFileSync(join(VIEW, file), 'utf8'), { filename: file });
+    const { descriptor } = parseVue(readFileSync(join(SRC, file), 'utf8'), { filename: file });
     const root = descriptor.template?.ast as TemplateNode | undefined;
     expect(root === undefined ? [] : literalsIn(root)).toEqual([]);
   });

@@ -14,7 +14,7 @@ interface Rule {
   readonly text: string;
 }
 
-const TABLES: Readonly<Partial<Record<Language, Causes>>> = { 'zh-CN': zhCauses };
+const TABLES: Partial<Record<Language, Causes>> = { 'zh-CN': zhCauses };
 const compiled = new Map<Causes, readonly Rule[]>();
 /** What stands before a colon says where: a server, a file, a way. */
 const WHERE = /^(SSH to \S+|\S+): (.+)$/s;
@@ -28,6 +28,18 @@ const LIST = 'causes';
 const DEPTH_MAX = 4;
 const UNITS_MAX = 2_000;
 const LINES_MAX = 50;
+
+/**
+ * Adds the causes of a feature. The first pattern that matches is used, and the app's come first by default.
+ *
+ * @param beforeApp For patterns that wrap other causes, which a pattern of the app could match as a whole.
+ */
+export function registerCauses(language: Language, causes: Causes, { beforeApp = false } = {}): void {
+  TABLES[language] = beforeApp ? { ...causes, ...TABLES[language] } : { ...TABLES[language], ...causes };
+}
+
+/** The English patterns that have a translation, in matching order. */
+export const listCausePatterns = (language: Language): string[] => Object.keys(TABLES[language] ?? {});
 
 function rulesOf(table: Causes): readonly Rule[] {
   const known = compiled.get(table);

@@ -4,6 +4,7 @@
  */
 
 import { en } from './en/index.ts';
+import type { FailureMessages } from './failure-messages.ts';
 import type { Same } from './same.ts';
 import { zhCn } from './zh-cn/index.ts';
 
@@ -11,22 +12,46 @@ import { zhCn } from './zh-cn/index.ts';
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type -- Features add the members.
 export interface FeatureMessages {}
 
-export type Messages = typeof en & FeatureMessages;
+export type Messages = typeof en & {
+  [Namespace in keyof FeatureMessages]: Omit<FeatureMessages[Namespace], 'failures'>;
+};
 
-/** The English texts, and a translation with the same keys for every other language. */
-interface Translations<English> {
-  readonly en: English;
-  readonly 'zh-CN': Same<English>;
+interface MessageTree {
+  [key: string]: string | MessageTree;
 }
 
 export const catalogs = { en: { ...en }, 'zh-CN': { ...zhCn } };
 
-/** @param namespace The name of the feature in camelCase. */
+/** Adds the source to the target. Nested objects of the target are replaced, not changed. */
+function mergeInto(target: MessageTree, source: MessageTree): MessageTree {
+  for (const [key, added] of Object.entries(source)) {
+    const present = target[key];
+    if (present === undefined) target[key] = added;
+    else if (typeof present === 'object' && typeof added === 'object') target[key] = mergeInto({ ...present }, added);
+    else throw new Error(`The message key ${key} is already in use.`);
+  }
+  return target;
+}
+
+function addNamespace(catalog: MessageTree, namespace: string, { failures, ...messages }: MessageTree): void {
+  if (Object.hasOwn(catalog, namespace)) throw new Error(`The message namespace ${namespace} is already in use.`);
+  catalog[namespace] = messages;
+  if (typeof failures === 'object') mergeInto(catalog, failures);
+}
+
+/**
+ * Adds the messages of a feature. The entry `failures` is special: its sections `error`, `hint` and `reason` join those
+ * of the app, because the backend sends their keys without a namespace.
+ *
+ * @param namespace The name of the feature in camelCase.
+ */
 export function registerMessages<Namespace extends keyof FeatureMessages>(
   namespace: Namespace,
-  messages: Translations<FeatureMessages[Namespace]>,
+  messages: {
+    readonly en: FeatureMessages[Namespace] & FailureMessages<Namespace> & MessageTree;
+    readonly 'zh-CN': Same<FeatureMessages[Namespace]> & MessageTree;
+  },
 ): void {
-  if (Object.hasOwn(catalogs.en, namespace)) throw new Error(`The message namespace ${namespace} is already in use.`);
-  Object.assign(catalogs.en, { [namespace]: messages.en });
-  Object.assign(catalogs['zh-CN'], { [namespace]: messages['zh-CN'] });
+  addNamespace(catalogs.en, namespace, messages.en);
+  addNamespace(catalogs['zh-CN'], namespace, messages['zh-CN']);
 }

@@ -1,5 +1,5 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
-import { dataDirCommands, dataDirEvents } from '../contract.ts';
+import { dataDirCommands, dataDirEvents, dataDirFailures } from '../contract.ts';
 import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensembles.ts';
 import { SESSIONS_FOLDER } from '../../sessions/service/remembered.ts';
 import type { DataDisk } from '../core/ports.ts';
@@ -10,6 +10,7 @@ export function createDataDirFeature(dataDisk: DataDisk | undefined): BackendFea
   return defineFeature({
     commands: dataDirCommands,
     events: dataDirEvents,
+    failures: dataDirFailures,
     activate(app) {
       const ports = { ...app.ports, dataDisk, sessionsFolder: app.registry.get(SESSIONS_FOLDER) };
       return dataDirHandlers({ ...app, ports, lab: app.registry.get(LOCAL_ENSEMBLES) });

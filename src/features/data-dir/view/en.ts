@@ -196,4 +196,13 @@ export const dataDir = {
   view: {
     changes: { name: 'Changes', show: 'Search the transaction logs' },
   },
+  failures: {
+    error: {
+      NoSuchMoment: 'The files do not have that moment whole',
+      NothingToPutBack: 'There is nothing to put back',
+    },
+    hint: {
+      otherMoment: 'Choose another moment, or open older files.',
+    },
+  },
 };

@@ -244,4 +244,13 @@ export const dataDir: Same<typeof en> = {
   view: {
     changes: { name: '变更', show: '搜索事务日志' },
   },
+  failures: {
+    error: {
+      NoSuchMoment: '文件中没有该时刻的完整状态',
+      NothingToPutBack: '没有可恢复的内容',
+    },
+    hint: {
+      otherMoment: '请选择其他时刻，或打开更早的文件。',
+    },
+  },
 };

@@ -1,5 +1,5 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
-import { stageCommands } from '../contract.ts';
+import { labFailures, stageCommands } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensembles.ts';
 import type { StageMachine } from './stage-ports.ts';
@@ -9,6 +9,7 @@ import { Stages } from './stages.ts';
 export function createLabFeature(machine: StageMachine | undefined): BackendFeature {
   return defineFeature({
     commands: stageCommands,
+    failures: labFailures,
     activate({ ports, openClient, askServer, registry }) {
       const ensembles = registry.get(LOCAL_ENSEMBLES);
       const stages = new Stages({

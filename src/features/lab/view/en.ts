@@ -135,4 +135,9 @@ export const stage = {
   view: {
     lab: { name: 'Lab', show: 'Show the lab: learn by walkthroughs' },
   },
+  failures: {
+    error: {
+      BadLabScript: 'The script is not understood',
+    },
+  },
 };

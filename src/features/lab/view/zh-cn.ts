@@ -132,4 +132,9 @@ export const stage: Same<typeof en> = {
   view: {
     lab: { name: '实验室', show: '显示实验室：通过导览学习' },
   },
+  failures: {
+    error: {
+      BadLabScript: '无法理解该脚本',
+    },
+  },
 };

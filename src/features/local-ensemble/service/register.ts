@@ -1,5 +1,5 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
-import { labCommands, labEvents, type LabOptions } from '../contract.ts';
+import { labCommands, labEvents, localEnsembleFailures, type LabOptions } from '../contract.ts';
 import type { Profile } from '../../../app/contract/connections.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 import { localEnsembleHandlers } from './local-ensemble-handlers.ts';
@@ -22,6 +22,7 @@ export function createLocalEnsembleFeature(ports: LocalEnsemblePorts): BackendFe
   return defineFeature({
     commands: labCommands,
     events: labEvents,
+    failures: localEnsembleFailures,
     activate(app) {
       const { connections, cluster, profiles, hooks, registry } = app;
       const ensembles = createLab({

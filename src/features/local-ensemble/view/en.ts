@@ -148,4 +148,43 @@ export const lab = {
     startLocalEnsemble: 'Start a local ensemble',
     startLocalServer: 'Start a local server',
   },
+  failures: {
+    error: {
+      LabStepFailed: 'A step in the lab failed',
+      UnknownLab: 'These local servers are not there any more',
+      BadLabId: 'This is no name of local servers',
+      TooManyLabs: 'There are too many local servers',
+      LabRuns: 'Its servers run',
+      NameMismatch: 'The name is another',
+      NoFreePort: 'No port is free',
+      NoZooKeeper: 'Apache ZooKeeper was not found',
+      NoJava: 'Java was not found',
+      EnsembleDirectory: 'The folder of the local servers cannot be used',
+      BadSampleTree: 'The sample tree cannot be read',
+    },
+    reason: {
+      endedCode: 'Server {id} ended by itself with exit code {code}.',
+      endedSignal: 'Server {id} was ended by the signal {signal}, not from here.',
+      endedUnknown: 'Server {id} ended by itself.',
+      startCode: 'Server {id} did not start: it ended with exit code {code}.',
+      startSignal: 'Server {id} did not start: it was ended by the signal {signal}.',
+      startUnknown: 'Server {id} did not start.',
+      startSilent: 'Server {id} did not start: it accepted no connection within {seconds} s.',
+      noWrite: 'No write succeeded within {seconds} s. Servers that serve: {serving}.',
+      runsAlready: 'Server {id} runs already, started by another program.',
+      notMade: 'The files of the servers could not be made in {dir}: {why}',
+      portClient:
+        'The client port {port} of server {id} is taken by another program. End that, or change clientPort in {file}.',
+      portQuorum:
+        'The quorum port {port} of server {id} is taken by another program. End that, or choose another in the line server.{id} of every zoo.cfg, as in {file}.',
+      portElection:
+        'The election port {port} of server {id} is taken by another program. End that, or choose another in the line server.{id} of every zoo.cfg, as in {file}.',
+      portChosen: 'Port {port} is taken by another program. Choose another client port.',
+      portForbidden: 'Port {port} is for the administrator alone. Choose another client port, above 1023.',
+      portsTooHigh: 'The client ports would run from {first} to {last}, and 65535 is the highest.',
+      limit: {
+        ensembles: 'There can be at most {most} local ensembles: delete one of them.',
+      },
+    },
+  },
 };

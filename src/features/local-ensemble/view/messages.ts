@@ -1,8 +1,9 @@
 /** Registers the messages of this feature as `localEnsemble.*`. */
 
+import { registerCauses } from '../../../app/view/i18n/causes.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
 import { lab as en } from './en.ts';
-import { lab as zhCn } from './zh-cn.ts';
+import { causes, lab as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {
@@ -11,3 +12,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('localEnsemble', { en, 'zh-CN': zhCn });
+registerCauses('zh-CN', causes);

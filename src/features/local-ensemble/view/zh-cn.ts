@@ -1,6 +1,6 @@
 /** Local servers and ensembles, on the start page and in the cluster panel. */
 
-import type { Same } from '../../../app/view/i18n/same.ts';
+import type { Causes, Same } from '../../../app/view/i18n/same.ts';
 import type { lab as en } from './en.ts';
 
 export const lab: Same<typeof en> = {
@@ -146,4 +146,47 @@ export const lab: Same<typeof en> = {
     startLocalEnsemble: '启动本地集群',
     startLocalServer: '启动本地服务器',
   },
+  failures: {
+    error: {
+      LabStepFailed: '实验室中的一个步骤失败',
+      UnknownLab: '这些本地服务器已不存在',
+      BadLabId: '这不是本地服务器的名称',
+      TooManyLabs: '本地服务器过多',
+      LabRuns: '其服务器正在运行',
+      NameMismatch: '名称不一致',
+      NoFreePort: '没有空闲端口',
+      NoZooKeeper: '未找到 Apache ZooKeeper',
+      NoJava: '未找到 Java',
+      EnsembleDirectory: '无法使用本地服务器的文件夹',
+      BadSampleTree: '无法读取示例树',
+    },
+    reason: {
+      endedCode: '服务器 {id} 自行结束，退出码为 {code}。',
+      endedSignal: '服务器 {id} 被信号 {signal} 终止，并非从此处发出。',
+      endedUnknown: '服务器 {id} 自行结束。',
+      startCode: '服务器 {id} 未能启动：已结束，退出码为 {code}。',
+      startSignal: '服务器 {id} 未能启动：被信号 {signal} 终止。',
+      startUnknown: '服务器 {id} 未能启动。',
+      startSilent: '服务器 {id} 未能启动：{seconds} 秒内未接受任何连接。',
+      noWrite: '{seconds} 秒内没有写入成功。提供服务的服务器：{serving} 台。',
+      runsAlready: '服务器 {id} 已在运行，由其他程序启动。',
+      notMade: '未能在 {dir} 中创建服务器的文件：{why}',
+      portClient: '服务器 {id} 的客户端端口 {port} 已被其他程序占用。请结束该程序，或修改 {file} 中的 clientPort。',
+      portQuorum:
+        '服务器 {id} 的 quorum 端口 {port} 已被其他程序占用。请结束该程序，或在每份 zoo.cfg 的 server.{id} 行中另选端口，例如 {file}。',
+      portElection:
+        '服务器 {id} 的选举端口 {port} 已被其他程序占用。请结束该程序，或在每份 zoo.cfg 的 server.{id} 行中另选端口，例如 {file}。',
+      portChosen: '端口 {port} 已被其他程序占用。请选择其他客户端端口。',
+      portForbidden: '端口 {port} 仅限管理员使用。请选择大于 1023 的其他客户端端口。',
+      portsTooHigh: '客户端端口将从 {first} 到 {last}，而最大端口为 65535。',
+      limit: {
+        ensembles: '最多可有 {most} 个本地集群：请先删除一个。',
+      },
+    },
+  },
+};
+
+export const causes: Causes = {
+  'there are {n} local ensembles already: delete one of them': '已有 {n} 个本地集群：请先删除一个',
+  'its servers run: stop them first': '其服务器正在运行：请先停止',
 };

@@ -1,11 +1,12 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
-import { practiceCommands, practiceEvents } from '../contract.ts';
+import { playgroundFailures, practiceCommands, practiceEvents } from '../contract.ts';
 import { createPractice } from './practice-service.ts';
 
 export function createPlaygroundFeature(): BackendFeature {
   return defineFeature({
     commands: practiceCommands,
     events: practiceEvents,
+    failures: playgroundFailures,
     activate(app) {
       const service = createPractice(app);
       app.hooks.onShutdown('withConnections', () => service.close());

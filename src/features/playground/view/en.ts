@@ -79,4 +79,9 @@ export const practice = {
   view: {
     practice: { name: 'Try it', show: 'Try locks, elections, queues and services' },
   },
+  failures: {
+    error: {
+      TooManyParticipants: 'Too many clients take part',
+    },
+  },
 };

@@ -1,8 +1,9 @@
 /** Registers the messages of this feature as `playground.*`. */
 
+import { registerCauses } from '../../../app/view/i18n/causes.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
 import { practice as en } from './en.ts';
-import { practice as zhCn } from './zh-cn.ts';
+import { causes, practice as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {
@@ -11,3 +12,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('playground', { en, 'zh-CN': zhCn });
+registerCauses('zh-CN', causes);

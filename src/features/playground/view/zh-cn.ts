@@ -1,7 +1,7 @@
 /** Locks and their like, tried out by two clients on a local ensemble. */
 
 import type { practice as en } from './en.ts';
-import type { Same } from '../../../app/view/i18n/same.ts';
+import type { Causes, Same } from '../../../app/view/i18n/same.ts';
 
 export const practice: Same<typeof en> = {
   label: '试用锁、选举、队列、计数器和服务',
@@ -75,4 +75,15 @@ export const practice: Same<typeof en> = {
   view: {
     practice: { name: '试一试', show: '试用锁、选举、队列和服务' },
   },
+  failures: {
+    error: {
+      TooManyParticipants: '参与的客户端过多',
+    },
+  },
+};
+
+export const causes: Causes = {
+  '{n} clients take part: let one of them end': '已有 {n} 个客户端参与：请先结束一个',
+  'locks and their like are tried on local ensembles alone': '锁等协调功能只能在本地集群上试用',
+  'a service has a name below a path': '服务需要在某个路径下有名称',
 };

@@ -1,11 +1,12 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
-import { searchCommands, searchEvents } from '../contract.ts';
+import { searchCommands, searchEvents, searchFailures } from '../contract.ts';
 import { Walks } from './walks.ts';
 
 export function createSearchFeature(): BackendFeature {
   return defineFeature({
     commands: searchCommands,
     events: searchEvents,
+    failures: searchFailures,
     activate: (app) => new Walks(app).handlers,
   });
 }

@@ -111,4 +111,10 @@ export const search = {
     searchBelow: 'Search below…',
     spaceBelow: 'Show what fills it',
   },
+  failures: {
+    error: {
+      KindsUnknown: 'Containers and TTL nodes cannot be told from persistent ones here',
+      ClientsUnknown: 'It is not known which sessions this machine has',
+    },
+  },
 };

@@ -109,4 +109,10 @@ export const search: Same<typeof en.search> = {
     searchBelow: '在其下搜索…',
     spaceBelow: '显示其空间占用',
   },
+  failures: {
+    error: {
+      KindsUnknown: '此处无法区分容器节点、TTL 节点与持久节点',
+      ClientsUnknown: '无法得知这台机器有哪些会话',
+    },
+  },
 };

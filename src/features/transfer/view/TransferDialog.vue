@@ -208,8 +208,8 @@ if (kind === 'export') {
         v-if="exact"
         v-model="withDescendants"
         class="descendants"
-        :label="t('jobs.form.withDescendants')"
-        :hint="t('jobs.form.parentsIncluded')"
+        :label="t('transfer.form.withDescendants')"
+        :hint="t('transfer.form.parentsIncluded')"
       />
     </form>
     <template v-else>

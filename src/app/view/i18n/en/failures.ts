@@ -1,6 +1,6 @@
 /** What failures say: a title for each code a person may meet, what to try, and the names of layers. */
 
-import type { FailureCode } from '../../../../core/model/failure-codes.ts';
+import type { BuiltInFailureCode } from '../../../../core/model/failure-codes.ts';
 
 export const error = {
   NoSsh: 'There is no ssh on this machine',
@@ -59,14 +59,7 @@ export const error = {
   MaskedAcl: 'The digests of this ACL are masked',
   PreviewUnknown: 'The preview is out of date',
   LocalServerFailed: 'The local server failed',
-  NameMismatch: 'The name is another',
-  TooManyLabs: 'There are too many local servers',
-  BadLabScript: 'The script is not understood',
-  LabStepFailed: 'A step in the lab failed',
-  LabRuns: 'Its servers run',
   PortTaken: 'A port is taken',
-  NoZooKeeper: 'Apache ZooKeeper was not found',
-  NoJava: 'Java was not found',
   StoreFailed: 'It could not be saved',
   SecretsLocked: 'The saved passwords are locked',
   WrongPassphrase: 'This is not the passphrase',
@@ -76,11 +69,7 @@ export const error = {
   FileFailed: 'The disk refused',
   FileExists: 'The file is there already',
   Unreachable: 'The ensemble could not be reached',
-  KindsUnknown: 'Containers and TTL nodes cannot be told from persistent ones here',
-  ClientsUnknown: 'It is not known which sessions this machine has',
   BadDataDirectory: 'These are not the files of one server',
-  NoSuchMoment: 'The files do not have that moment whole',
-  NothingToPutBack: 'There is nothing to put back',
   NotInFile: 'The file does not have this node',
   NotCopied: 'This session cannot copy all of the node',
   TooLargeAtOnce: 'It is too large for one transaction',
@@ -152,17 +141,11 @@ export const error = {
   BadWord: 'This is no four-letter word',
   WatchConflict: 'Another watch stands in the way',
   InvalidParams: 'Zooscope was given a value that it cannot use',
-  UnknownLab: 'These local servers are not there any more',
-  BadLabId: 'This is no name of local servers',
-  NoFreePort: 'No port is free',
-  EnsembleDirectory: 'The folder of the local servers cannot be used',
-  BadSampleTree: 'The sample tree cannot be read',
   LogMismatch: 'The job’s log does not fit',
   DuplicateCall: 'This is running already',
   UnknownCommand: 'Zooscope does not know this command',
   TooLarge: 'This is too large to be sent',
   TooManyConnections: 'Too many connections are open',
-  TooManyParticipants: 'Too many clients take part',
   NotANumber: 'The node does not hold a number',
   NotLocal: 'This can be tried on local ensembles alone',
   UnknownConnection: 'The connection is not open any more',
@@ -173,7 +156,7 @@ export const error = {
   JobRuns: 'The job is running',
   NotUndoable:
     'This znode can no longer be read, so the save could not be undone. Nothing was written; use the console to overwrite it anyway',
-} satisfies Readonly<Record<FailureCode, string>>;
+} satisfies Readonly<Record<BuiltInFailureCode, string>>;
 
 export const hint = {
   checkName: 'Check the spelling of the host name, the VPN and the DNS.',
@@ -213,7 +196,6 @@ export const hint = {
   openPath: 'Any path that you may read can still be opened: type it into the path bar.',
   checkPath: 'Check the path.',
   dataDir: 'Name a server’s dataDir, its zoo.cfg, or an archive of its snapshots and logs.',
-  otherMoment: 'Choose another moment, or open older files.',
   checkFile: 'Choose another file, or export it again.',
   otherPolicy: 'Choose another rule for nodes that differ, or make them the same on both sides.',
   otherFile: 'Check the path, or choose another file.',
@@ -253,7 +235,6 @@ export const reason = {
     files: 'At most {most} files can be open: close one of them.',
     watches: 'A connection has at most {most} watches: stop one of them.',
     jobs: 'At most {most} jobs run at once: wait for one of them, or cancel it.',
-    ensembles: 'There can be at most {most} local ensembles: delete one of them.',
     items: 'A job lists its first {most} nodes. The others are in its sums alone.',
   },
   unsupported: {
@@ -286,25 +267,6 @@ export const reason = {
     'Nodes that are not at the target as they are at the source: {nodes}, the first {path}. Nothing was removed.',
   moveWouldNot:
     'Nodes that would not be at the target as they are at the source: {nodes}, the first {path}. Nothing would be removed.',
-  endedCode: 'Server {id} ended by itself with exit code {code}.',
-  endedSignal: 'Server {id} was ended by the signal {signal}, not from here.',
-  endedUnknown: 'Server {id} ended by itself.',
-  startCode: 'Server {id} did not start: it ended with exit code {code}.',
-  startSignal: 'Server {id} did not start: it was ended by the signal {signal}.',
-  startUnknown: 'Server {id} did not start.',
-  startSilent: 'Server {id} did not start: it accepted no connection within {seconds} s.',
-  noWrite: 'No write succeeded within {seconds} s. Servers that serve: {serving}.',
-  runsAlready: 'Server {id} runs already, started by another program.',
-  notMade: 'The files of the servers could not be made in {dir}: {why}',
-  portClient:
-    'The client port {port} of server {id} is taken by another program. End that, or change clientPort in {file}.',
-  portQuorum:
-    'The quorum port {port} of server {id} is taken by another program. End that, or choose another in the line server.{id} of every zoo.cfg, as in {file}.',
-  portElection:
-    'The election port {port} of server {id} is taken by another program. End that, or choose another in the line server.{id} of every zoo.cfg, as in {file}.',
-  portChosen: 'Port {port} is taken by another program. Choose another client port.',
-  portForbidden: 'Port {port} is for the administrator alone. Choose another client port, above 1023.',
-  portsTooHigh: 'The client ports would run from {first} to {last}, and 65535 is the highest.',
   secretsMissing: '{name} cannot be opened before this is known: {what}',
   ancestorAclUnknown: 'This session cannot see the whole ACL of {path}, so new znodes cannot inherit it',
 };

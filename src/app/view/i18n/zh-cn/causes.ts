@@ -2,7 +2,6 @@
 
 import type { Causes } from '../same.ts';
 import { accessCauses } from './access-causes.ts';
-import { labCauses } from '../../../../features/lab/view/messages/causes-zh-cn.ts';
 
 /** Sockets, names, and what becomes of a session. */
 const connection: Causes = {
@@ -221,11 +220,7 @@ const refused: Causes = {
   '{n} connections are open: close one of them': '已打开 {n} 个连接：请先关闭一个',
   '{n} files are open: close one of them': '已打开 {n} 个文件：请先关闭一个',
   '{n} watches are set already: stop one of them': '已设置 {n} 个监视：请先停止一个',
-  '{n} clients take part: let one of them end': '已有 {n} 个客户端参与：请先结束一个',
-  'locks and their like are tried on local ensembles alone': '锁等协调功能只能在本地集群上试用',
-  'a service has a name below a path': '服务需要在某个路径下有名称',
   '{path} does not hold a number': '{path} 保存的不是数字',
-  'there are {n} local ensembles already: delete one of them': '已有 {n} 个本地集群：请先删除一个',
   '{n} jobs are running: wait for one of them, or cancel it': '{n} 个任务正在运行：请等待其中一个完成，或将其取消',
   '{n} requests wait to be sent already': '已有 {n} 个请求等待发送',
   'a {one} watch stands at {path}, and servers before 3.9 keep only one of it and a {other} one':
@@ -245,7 +240,6 @@ const refused: Causes = {
   'this job cannot be gone on with': '此任务无法继续',
   'there is no such job any more': '该任务已不存在',
   'the job is running: cancel it first': '任务正在运行：请先取消',
-  'its servers run: stop them first': '其服务器正在运行：请先停止',
   'the app is closing': '应用正在关闭',
   'this is not the passphrase of the saved passwords': '这不是已保存密码的口令',
   'the saved passwords are locked: without their passphrase no password can be saved':
@@ -253,7 +247,6 @@ const refused: Causes = {
 };
 
 export const zhCauses: Causes = {
-  ...labCauses,
   ...connection,
   ...answers,
   ...probe,

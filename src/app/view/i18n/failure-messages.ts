@@ -1,0 +1,23 @@
+/** The texts that a feature must provide for the failure codes, hints and reasons in its contract. */
+
+import type { FeatureFailures } from '../../../core/model/failure-codes.ts';
+import type { Hint } from '../../contract/hints.ts';
+import type { ReasonsByOwner } from '../../contract/reasons.ts';
+
+/** Requires `failures[Section]` with a text for each name. Without names, it requires nothing. */
+type TextsFor<Section extends string, Name extends PropertyKey> = [Name] extends [never]
+  ? unknown
+  : { readonly failures: Readonly<Record<Section, Readonly<Record<Name, string>>>> };
+
+type NewHintName<Advice> = Advice extends { readonly hint: Hint }
+  ? never
+  : Advice extends { readonly hint: `hint.${infer Name}` }
+    ? Name
+    : never;
+
+type CodeMessages<Table> = TextsFor<'error', keyof Table> & TextsFor<'hint', NewHintName<Table[keyof Table]>>;
+
+export type FailureMessages<Namespace> = (Namespace extends keyof FeatureFailures
+  ? CodeMessages<FeatureFailures[Namespace]>
+  : unknown) &
+  (Namespace extends keyof ReasonsByOwner ? TextsFor<'reason', ReasonsByOwner[Namespace]> : unknown);
