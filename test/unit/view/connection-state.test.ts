@@ -1,0 +1,74 @@
+import { createPinia, setActivePinia } from 'pinia';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { computed, shallowRef } from 'vue';
+import type { ConnectionState } from '../../../src/app/contract/connections.ts';
+import { provideBackend } from '../../../src/app/view/stores/backend.ts';
+import { onConnectionClosed, useConnectionState } from '../../../src/app/view/stores/connection-state.ts';
+import { useConnectionsStore } from '../../../src/app/view/stores/connections.ts';
+import { deleteEntry, setEntry } from '../../../src/app/view/stores/map-ref.ts';
+import { fakeApi, type FakeApi } from './fake-api.ts';
+
+const INITIAL = { count: 0, name: '' };
+let api: FakeApi;
+const close = (connectionId: string): void => api.send('connections.closed', { connectionId });
+
+beforeEach(async () => {
+  api = fakeApi();
+  api.answer('connections.list', () => ['a', 'b'].map((connectionId) => ({ connectionId }) as ConnectionState));
+  provideBackend(api);
+  setActivePinia(createPinia());
+  await useConnectionsStore().start();
+});
+
+describe('useConnectionState', () => {
+  it('returns the initial state for an unknown connection without storing it', () => {
+    const { byConnection, of } = useConnectionState(INITIAL);
+    expect(of('a')).toBe(INITIAL);
+    expect(byConnection.value.size).toBe(0);
+  });
+
+  it('merges fields into the state of one connection and updates computed values', () => {
+    const { of, put, set } = useConnectionState(INITIAL);
+    const state = computed(() => of('a'));
+    expect(state.value).toBe(INITIAL);
+    set('a', { count: 1, name: 'orders' });
+    put('a', { count: 2 });
+    expect(state.value).toEqual({ count: 2, name: 'orders' });
+    expect(of('b')).toEqual({ count: 0, name: '' });
+  });
+
+  it('deletes the state of a closed connection after the cleanup, including what the cleanup writes', () => {
+    const counts: number[] = [];
+    const { byConnection, of, put } = useConnectionState(INITIAL, (connectionId) => {
+      counts.push(of(connectionId).count);
+      put(connectionId, { count: 0 });
+    });
+    put('a', { count: 1 });
+    put('b', { count: 2 });
+    close('a');
+    expect(counts).toEqual([1]);
+    expect([...byConnection.value.keys()]).toEqual(['b']);
+  });
+});
+
+describe('onConnectionClosed', () => {
+  it('calls each listener once, in order, after the connection has left the store', () => {
+    const calls: unknown[] = [];
+    onConnectionClosed((connectionId) => calls.push(useConnectionsStore().byId.has(connectionId)));
+    onConnectionClosed((connectionId) => calls.push(connectionId));
+    close('a');
+    close('a');
+    expect(calls).toEqual([false, 'a']);
+  });
+});
+
+describe('setEntry and deleteEntry', () => {
+  it('replace the Map, leave the old one unchanged and keep the order of keys', () => {
+    const before = new Map(Object.entries({ a: 1, b: 2, c: 3 }));
+    const map = shallowRef<ReadonlyMap<string, number>>(before);
+    deleteEntry(map, 'b');
+    setEntry(map, 'a', 4);
+    expect([...map.value.values()]).toEqual([4, 3]);
+    expect([...before.values()]).toEqual([1, 2, 3]);
+  });
+});
