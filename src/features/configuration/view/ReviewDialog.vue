@@ -3,18 +3,17 @@
  * Every edit as a difference, before all are written together. Must hold: nothing is written that is not shown here; what
  * somebody else changed meanwhile waits for a decision; on production the name has to be typed.
  */
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref } from 'vue';
 import { isTyped, visible } from '../../../core/model/visible-text.ts';
 import { nodeName } from '../../../core/model/zpath.ts';
-import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
 import { useConfigurationStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
+import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
 import { useUndoAction } from '../../../app/view/components/history/use-undo-action.ts';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
 import SettingChange from './SettingChange.vue';
@@ -35,10 +34,9 @@ const access = useNodeAccess(
 const name = computed(() => nodeName(root.value) || '/');
 const undecided = computed(() => edits.value.some(({ theirs }) => theirs !== undefined));
 const typed = ref<string>('');
-const busy = ref<boolean>(true);
+const { busy, failure, attempt } = useAttempt();
 const late = ref<boolean>(false);
 const unconfirmedCount = ref<number>(0);
-const failure = shallowRef<Failure | null>(null);
 const may = computed(
   () =>
     !busy.value &&
@@ -49,20 +47,8 @@ const may = computed(
 );
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
-async function trying(run: () => Promise<void>): Promise<void> {
-  busy.value = true;
-  failure.value = null;
-  try {
-    await run();
-  } catch (thrown) {
-    failure.value = failureOf(thrown);
-  } finally {
-    busy.value = false;
-  }
-}
-
 const apply = (): Promise<void> =>
-  trying(async () => {
+  attempt(async () => {
     const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(connectionId);
     if (written > 0)
       toasts.say(count('configuration.change.done', written), 'success', undoAction(connectionId, path), connectionId);
@@ -75,7 +61,7 @@ function giveUp(path: string): void {
   store.giveUp(connectionId, [path]);
   if (edits.value.length === 0) emit('close');
 }
-void trying(() => store.check(connectionId));
+void attempt(() => store.check(connectionId));
 </script>
 
 <template>

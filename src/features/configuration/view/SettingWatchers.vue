@@ -1,15 +1,14 @@
 <script setup lang="ts">
 /** Who watches a node's data, asked of the servers only when a person wants to know: it costs them something. */
-import { computed, ref, shallowRef } from 'vue';
+import { computed, shallowRef } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
 import { formatId } from '../../../core/model/zxid.ts';
-import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
 import { useConfigurationStore } from './store.ts';
 import { useSessionsStore } from '../../sessions/view/store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
 import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
@@ -17,20 +16,13 @@ const { t } = useText();
 const store = useConfigurationStore();
 const sessions = useSessionsStore();
 const people = shallowRef<Awaited<ReturnType<typeof store.watchersOf>> | null>(null);
-const failure = shallowRef<Failure | null>(null);
-const busy = ref<boolean>(false);
+const { busy, failure, attempt } = useAttempt();
 const watchers = computed(() => people.value?.watchers ?? null);
 
 async function ask(): Promise<void> {
-  busy.value = true;
-  failure.value = null;
-  try {
+  await attempt(async () => {
     people.value = await store.watchersOf(connectionId, path);
-  } catch (thrown) {
-    failure.value = failureOf(thrown);
-  } finally {
-    busy.value = false;
-  }
+  });
 }
 </script>
 

@@ -2,13 +2,12 @@
 /** Whose servers run on the files of a local ensemble from its next start on. */
 import { computed, ref } from 'vue';
 import type { EngineName, Lab } from '../contract.ts';
-import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
 import EnginePicker from './EnginePicker.vue';
 
 const { lab } = defineProps<{ lab: Lab }>();
@@ -20,22 +19,15 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 const engine = ref<EngineName>(lab.engine);
 const folder = ref<string>(lab.zookeeper ?? '');
 const ready = ref<boolean>(true);
-const busy = ref<boolean>(false);
-const failure = ref<Failure | null>(null);
+const { busy, failure, attempt } = useAttempt();
 
 async function save(): Promise<void> {
   if (!ready.value || busy.value) return;
-  busy.value = true;
-  failure.value = null;
   const where = folder.value.trim();
-  try {
+  await attempt(async () => {
     await store.setEngine(lab.labId, engine.value, engine.value === 'apache' && where !== '' ? where : null);
     emit('close');
-  } catch (thrown) {
-    failure.value = failureOf(thrown);
-  } finally {
-    busy.value = false;
-  }
+  });
 }
 </script>
 

@@ -2,15 +2,14 @@
 /** Deletes a local ensemble with its data, once its name has been typed. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import type { Lab } from '../contract.ts';
-import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
+import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
 
 const { lab } = defineProps<{ lab: Lab }>();
 const emit = defineEmits<{ close: [] }>();
@@ -18,8 +17,7 @@ const { t } = useText();
 const store = useLocalEnsemblesStore();
 const toasts = useToastsStore();
 const typed = ref<string>('');
-const busy = ref<boolean>(false);
-const failure = ref<Failure | null>(null);
+const { busy, failure, attempt } = useAttempt();
 const nameField = useTemplateRef<InstanceType<typeof TextField>>('nameField');
 const open = computed({ get: () => true, set: (next) => next || busy.value || emit('close') });
 
@@ -27,17 +25,11 @@ async function remove(): Promise<void> {
   if (busy.value || typed.value !== lab.name) return;
   // The event that it is gone may come before the answer.
   const { labId, name } = lab;
-  busy.value = true;
-  failure.value = null;
-  try {
+  await attempt(async () => {
     await store.remove(labId, typed.value);
     toasts.say(t('localEnsemble.deleted', { name }), 'success');
     emit('close');
-  } catch (thrown) {
-    failure.value = failureOf(thrown);
-  } finally {
-    busy.value = false;
-  }
+  });
 }
 
 watch(nameField, (field) => field?.focus());
@@ -50,7 +42,12 @@ watch(nameField, (field) => field?.focus());
     :description="t('localEnsemble.deleteText', { dir: lab.dataDir })"
   >
     <form id="remove-lab" @submit.prevent="remove">
-      <TextField ref="nameField" v-model="typed" :label="t('localEnsemble.deleteType', { name: lab.name })" :disabled="busy" />
+      <TextField
+        ref="nameField"
+        v-model="typed"
+        :label="t('localEnsemble.deleteType', { name: lab.name })"
+        :disabled="busy"
+      />
     </form>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('localEnsemble.deleteFailed')" />
     <template #footer>

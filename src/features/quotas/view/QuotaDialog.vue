@@ -1,14 +1,12 @@
 <script setup lang="ts">
 /** The quota of one node: soft and hard limits on the nodes and bytes of its subtree, beside what is used. */
-import { computed, reactive, ref, shallowRef, watch } from 'vue';
+import { computed, reactive, ref, watch } from 'vue';
 import type { QuotaLimits } from '../contract.ts';
-import type { Failure } from '../../../app/contract/shapes.ts';
 import { COUNTS, readAmount, SIZES } from '../../../core/filter/amounts.ts';
 import { isTyped, visible } from '../../../core/model/visible-text.ts';
 import { nodeName } from '../../../core/model/zpath.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { useQuotas } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
@@ -16,6 +14,7 @@ import Button from '../../../app/view/components/base/Button.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
+import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
@@ -39,8 +38,7 @@ const { state, reachable, write, countNodes } = useQuotas(connectionId, () => pa
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const typed = reactive(each(() => ''));
 const name = ref<string>('');
-const busy = ref<boolean>(false);
-const failure = shallowRef<Failure | null>(null);
+const { busy, failure, attempt } = useAttempt();
 
 const own = computed(() => state.quotas?.find((quota) => quota.path === path));
 const other = computed(() => (own.value === undefined ? state.quotas?.[0] : undefined));
@@ -79,9 +77,7 @@ const may = computed(
 );
 
 async function save(next: QuotaLimits): Promise<void> {
-  busy.value = true;
-  failure.value = null;
-  try {
+  await attempt(async () => {
     await write(next, own.value);
     toasts.say(
       t(KEYS.every((key) => next[key] === null) ? 'quotas.removed' : 'quotas.saved', { path }),
@@ -90,11 +86,7 @@ async function save(next: QuotaLimits): Promise<void> {
       connectionId,
     );
     emit('close');
-  } catch (thrown) {
-    failure.value = failureOf(thrown);
-  } finally {
-    busy.value = false;
-  }
+  });
 }
 </script>
 

@@ -5,11 +5,9 @@
  */
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import { isTyped, visible } from '../../../core/model/visible-text.ts';
-import type { Failure } from '../../../app/contract/shapes.ts';
 import { nodeName } from '../../../core/model/zpath.ts';
 import { selectionChoices } from '../../../app/view/base/selection-choices.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { isRunning, useTransfersStore, type TransferWork } from '../../../app/view/stores/jobs.ts';
 import Button from '../../../app/view/components/base/Button.vue';
@@ -18,6 +16,7 @@ import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
+import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
 import { useOtherEnd } from './use-other-end.ts';
 import PreviewPane from './PreviewPane.vue';
 import TransferFields from './TransferFields.vue';
@@ -64,8 +63,7 @@ watch(
 );
 const work = shallowRef<WritingWork | null>(ready);
 const previewId = ref<string | null>(null);
-const failure = shallowRef<Failure | null>(null);
-const busy = ref<boolean>(false);
+const { busy, failure, attempt } = useAttempt();
 const typed = ref<string>('');
 const refused = ref<boolean>(false);
 const withDescendants = ref<boolean>(!exact);
@@ -116,21 +114,9 @@ const titleKey = computed(() =>
       }),
 );
 
-async function trying(run: () => Promise<void>): Promise<void> {
-  busy.value = true;
-  failure.value = null;
-  try {
-    await run();
-  } catch (thrown) {
-    failure.value = failureOf(thrown);
-  } finally {
-    busy.value = false;
-  }
-}
-
 /** Starts what only reads, or makes the preview of what writes. */
 function begin(): Promise<void> {
-  return trying(async () => {
+  return attempt(async () => {
     const wanted = asked.value;
     if (wanted === null || refused.value) return;
     if (wanted.kind === 'export' || wanted.kind === 'compare') {
@@ -154,11 +140,11 @@ function takeEdited(): Promise<void> {
   const asked = work.value;
   if (asked?.kind === 'write' && asked.from.kind === 'file')
     work.value = { ...asked, from: { ...asked.from, edited: true } };
-  return trying(makePreview);
+  return attempt(makePreview);
 }
 
 function write(): Promise<void> {
-  return trying(async () => {
+  return attempt(async () => {
     if (!mayWrite.value || work.value === null) return;
     const job = await transfers.write(work.value, previewId.value, readRate(form.value.rate));
     if (ready === null) other.remember(work.value);
@@ -181,7 +167,7 @@ function dropPreview(): void {
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 onBeforeUnmount(dropPreview);
 
-if (ready !== null) void trying(makePreview);
+if (ready !== null) void attempt(makePreview);
 if (kind === 'export') {
   transfers.suggestFile(connectionId, path).then(
     (file) => {

@@ -34,7 +34,7 @@ const { t } = useText();
   <AlertDialogRoot v-model:open="open">
     <AlertDialogPortal>
       <AlertDialogOverlay class="scrim" />
-      <AlertDialogContent class="confirm">
+      <AlertDialogContent class="confirm dialog-surface">
         <AlertDialogTitle class="heading">{{ title }}</AlertDialogTitle>
         <AlertDialogDescription class="text selectable">{{ text }}</AlertDialogDescription>
         <slot />
@@ -50,30 +50,11 @@ const { t } = useText();
 </template>
 
 <style scoped>
-.scrim {
-  position: fixed;
-  inset: 0;
-  z-index: var(--layer-dialog);
-  background: var(--bg-scrim);
-}
-
 .confirm {
-  position: fixed;
   top: 30%;
-  left: 50%;
-  z-index: var(--layer-dialog);
   width: 420px;
-  max-width: calc(100vw - 48px);
   padding: var(--s-4);
-  border: 1px solid var(--line);
-  border-radius: var(--radius-l);
-  background: var(--bg-raised);
-  box-shadow: var(--shadow-raised);
   transform: translate(-50%, -50%);
-}
-
-.confirm:focus-visible {
-  outline: none;
 }
 
 .heading {

@@ -58,7 +58,7 @@ function keepWhenPersistent(event: Event): void {
     <DialogPortal>
       <DialogOverlay class="scrim" />
       <DialogContent
-        class="dialog"
+        class="dialog dialog-surface"
         :style="{ width: `${width}px` }"
         :aria-describedby="description ? undefined : ''"
         @pointer-down-outside="keepWhenPersistent"
@@ -82,31 +82,12 @@ function keepWhenPersistent(event: Event): void {
 </template>
 
 <style scoped>
-.scrim {
-  position: fixed;
-  inset: 0;
-  z-index: var(--layer-dialog);
-  background: var(--bg-scrim);
-}
-
 .dialog {
-  position: fixed;
   top: 50%;
-  left: 50%;
-  z-index: var(--layer-dialog);
   display: flex;
   flex-direction: column;
-  max-width: calc(100vw - 48px);
   max-height: calc(100vh - 64px);
-  border: 1px solid var(--line);
-  border-radius: var(--radius-l);
-  background: var(--bg-raised);
-  box-shadow: var(--shadow-raised);
   transform: translate(-50%, -50%);
-}
-
-.dialog:focus-visible {
-  outline: none;
 }
 
 header {

@@ -24,7 +24,7 @@ function onFocus(event: Event): void {
     <DialogPortal>
       <DialogOverlay class="scrim" />
       <DialogContent
-        class="quick"
+        class="quick dialog-surface"
         aria-describedby=""
         @open-auto-focus="onFocus"
         @close-auto-focus="emit('left', $event)"
@@ -38,31 +38,18 @@ function onFocus(event: Event): void {
 
 <style scoped>
 .scrim {
-  position: fixed;
-  inset: 0;
-  z-index: var(--layer-dialog);
+  background: none;
 }
 
 .quick {
-  position: fixed;
   top: 44px;
-  left: 50%;
-  z-index: var(--layer-dialog);
   display: flex;
   flex-direction: column;
   gap: var(--s-1);
   width: 600px;
-  max-width: calc(100vw - 48px);
   max-height: 60vh;
   padding: var(--s-2);
-  border: 1px solid var(--line-strong);
-  border-radius: var(--radius-l);
-  background: var(--bg-raised);
-  box-shadow: var(--shadow-raised);
+  border-color: var(--line-strong);
   transform: translateX(-50%);
-}
-
-.quick:focus-visible {
-  outline: none;
 }
 </style>

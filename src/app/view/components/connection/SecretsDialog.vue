@@ -1,10 +1,8 @@
 <script setup lang="ts">
 /** Asks for the secrets of a connection that are not stored, before it is opened. */
-import { computed, reactive, ref, shallowRef, watch } from 'vue';
+import { computed, reactive, ref, watch } from 'vue';
 import type { Need } from '../../../contract/connections.ts';
-import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
 import { useKeepingStore } from '../../stores/keeping.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
 import { useSecretsStore, type SecretsQuestion } from '../../stores/secrets.ts';
@@ -14,6 +12,7 @@ import Dialog from '../base/Dialog.vue';
 import EnvironmentBadge from '../base/EnvironmentBadge.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
+import { useAttempt } from '../base/use-attempt.ts';
 
 const { question } = defineProps<{ question: SecretsQuestion }>();
 const { t } = useText();
@@ -28,8 +27,7 @@ watch(locked, (is) => {
 
 const typed = reactive<Record<string, string>>({});
 const keep = ref<boolean>(true);
-const busy = ref<boolean>(false);
-const failure = shallowRef<Failure | null>(null);
+const { busy, failure, attempt } = useAttempt();
 const environment = computed(() => profiles.byId(question.profileId)?.environment);
 const filled = computed(() => question.needs.filter(({ id }) => (typed[id] ?? '') !== ''));
 
@@ -42,15 +40,9 @@ function labelOf({ kind, scheme, user }: Need): string {
 
 async function give(entries: readonly Need[]): Promise<void> {
   if (busy.value) return;
-  busy.value = true;
-  failure.value = null;
-  try {
+  await attempt(async () => {
     await secrets.give(new Map(entries.map(({ id }) => [id, typed[id] ?? ''])), keep.value);
-  } catch (thrown) {
-    failure.value = failureOf(thrown);
-  } finally {
-    busy.value = false;
-  }
+  });
 }
 
 function submit(): void {

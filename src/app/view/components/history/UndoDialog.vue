@@ -1,11 +1,9 @@
 <script setup lang="ts">
 /** Asks before something is put back: what, and what becomes of nodes that somebody has changed since. */
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref } from 'vue';
 import { isTyped, visible } from '../../../../core/model/visible-text.ts';
-import type { Failure } from '../../../contract/shapes.ts';
 import { nodeName } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useHistoryStore, type HistoryOperation } from '../../stores/history.ts';
 import Button from '../base/Button.vue';
@@ -14,6 +12,7 @@ import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
+import { useAttempt } from '../base/use-attempt.ts';
 import { useJobEnd } from '../jobs/use-job-end.ts';
 
 const { connectionId, operation, indexes } = defineProps<{
@@ -29,8 +28,7 @@ const connections = useConnectionsStore();
 
 const conflicts = ref<'leave' | 'overwrite'>('leave');
 const typed = ref<string>('');
-const busy = ref<boolean>(false);
-const failure = shallowRef<Failure | null>(null);
+const { busy, failure, attempt } = useAttempt();
 const name = computed(() => nodeName(operation.path) || '/');
 const connection = computed(() => connections.byId.get(connectionId));
 const nodes = computed(() => indexes?.length ?? operation.nodes);
@@ -52,17 +50,11 @@ const describeChoice = (choice: 'leave' | 'overwrite'): string =>
 
 async function undo(): Promise<void> {
   if (!may.value) return;
-  busy.value = true;
-  failure.value = null;
-  try {
+  await attempt(async () => {
     const job = await history.undo(connectionId, operation.operationId, indexes, conflicts.value);
     await showEnd(job);
     emit('close');
-  } catch (thrown) {
-    failure.value = failureOf(thrown);
-  } finally {
-    busy.value = false;
-  }
+  });
 }
 </script>
 

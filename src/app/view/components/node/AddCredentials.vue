@@ -1,10 +1,8 @@
 <script setup lang="ts">
 /** A button, for wherever a node is locked, that asks for credentials and tells when the session has them. */
 import { KeyRound } from '@lucide/vue';
-import { computed, reactive, ref, shallowRef, watch } from 'vue';
-import type { Failure } from '../../../contract/shapes.ts';
+import { computed, reactive, ref, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useCredentialsStore } from '../../stores/credentials.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -14,6 +12,7 @@ import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
+import { useAttempt } from '../base/use-attempt.ts';
 import { schemeProblem } from '../connection/scheme-problem.ts';
 import SecretPlace from '../passwords/SecretPlace.vue';
 
@@ -36,8 +35,7 @@ const toasts = useToastsStore();
 
 const open = ref<boolean>(false);
 const form = reactive({ kind: 'digest' as 'digest' | 'other', scheme: '', user: '', secret: '', keep: false });
-const busy = ref<boolean>(false);
-const failure = shallowRef<Failure | null>(null);
+const { busy, failure, attempt } = useAttempt();
 /** They were taken, and the node is as locked as before. */
 const still = ref<boolean>(false);
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
@@ -64,26 +62,20 @@ watch(open, () => {
 
 async function add(): Promise<void> {
   if (!ready.value || busy.value) return;
-  busy.value = true;
-  failure.value = null;
   still.value = false;
   const given = {
     scheme: isDigest.value ? 'digest' : form.scheme.trim(),
     user: isDigest.value ? form.user : '',
     secret: form.secret,
   };
-  try {
+  await attempt(async () => {
     still.value = !(await credentials.add(connectionId, path, given));
     if (still.value) return;
     if (form.keep)
       await credentials.keep(connectionId, given).catch((thrown: unknown) => toasts.fail(t('login.notKept'), thrown));
     open.value = false;
     emit('added');
-  } catch (thrown) {
-    failure.value = failureOf(thrown);
-  } finally {
-    busy.value = false;
-  }
+  });
 }
 </script>
 

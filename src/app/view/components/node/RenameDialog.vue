@@ -5,7 +5,6 @@
  */
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
 import type { RenamePreview } from '../../../contract/nodes.ts';
-import type { Failure } from '../../../contract/shapes.ts';
 import { isTyped, visible } from '../../../../core/model/visible-text.ts';
 import { nodeName } from '../../../../core/model/zpath.ts';
 import { usePathProblem } from '../../i18n/use-path-problem.ts';
@@ -17,6 +16,7 @@ import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
+import { useAttempt } from '../base/use-attempt.ts';
 import { renamedPath } from './new-node.ts';
 import { useNodeAccess } from './use-node-access.ts';
 import { useRename } from './use-rename.ts';
@@ -37,8 +37,7 @@ const old = nodeName(path);
 const name = ref<string>(visible(old));
 const typed = ref<string>('');
 const preview = shallowRef<RenamePreview | null>(null);
-const failure = shallowRef<Failure | null>(null);
-const busy = ref<boolean>(false);
+const { busy, failure, attempt } = useAttempt();
 const field = useTemplateRef<InstanceType<typeof TextField>>('field');
 const abort = new AbortController();
 
@@ -83,16 +82,10 @@ async function submit(): Promise<void> {
     });
     return;
   }
-  busy.value = true;
-  failure.value = null;
-  try {
+  await attempt(async () => {
     await rename(connectionId, path, to);
     emit('close');
-  } catch (thrown) {
-    failure.value = failureOf(thrown);
-  } finally {
-    busy.value = false;
-  }
+  });
 }
 
 void look();

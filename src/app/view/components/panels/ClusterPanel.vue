@@ -22,6 +22,7 @@ import ConfidenceBadge from '../patterns/ConfidenceBadge.vue';
 import ClusterRow from './ClusterRow.vue';
 import EnsembleNews from './EnsembleNews.vue';
 import { CLUSTER_COLUMNS, NUMERIC_COLUMNS } from './cluster-columns.ts';
+import PanelFrame from './PanelFrame.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -57,14 +58,15 @@ whileOnScreen(
 </script>
 
 <template>
-  <section class="cluster-panel" :aria-label="t('panels.clusterPanel.label', { name })">
-    <div class="toolbar">
+  <PanelFrame class="cluster-panel" :label="t('panels.clusterPanel.label', { name })">
+    <template #toolbar-start>
       <span v-if="ensemble && brief(ensemble)" :class="{ short: isDegraded }" :title="full(ensemble)">
         <Term word="quorum">{{ brief(ensemble) }}</Term>
         <ConfidenceBadge v-if="ensemble.health.confidence === 'inferred'" confidence="inferred" />
       </span>
       <span v-if="summary" class="mono summary" :class="{ none: !ensemble?.leader }">{{ summary }}</span>
-      <span class="fill" />
+    </template>
+    <template #toolbar-end>
       <span v-if="view.status" class="asked numeric">{{
         t('panels.clusterPanel.asked', { time: time(view.status.atMs), pace })
       }}</span>
@@ -75,7 +77,7 @@ whileOnScreen(
         :label="t('panels.clusterPanel.refresh')"
         @click="cluster.refresh(connectionId)"
       />
-    </div>
+    </template>
     <EnsembleNews :connection-id="connectionId" />
     <ErrorNote
       v-if="view.failure"
@@ -113,26 +115,13 @@ whileOnScreen(
     </div>
     <Waiting v-else-if="view.busy" :text="t('panels.clusterPanel.asking')" />
     <EmptyState v-else-if="!view.failure" compact :icon="ServerOff" :title="t('status.verdict.unknown')" />
-  </section>
+  </PanelFrame>
 </template>
 
 <style scoped>
-.cluster-panel {
-  display: flex;
-  flex-direction: column;
-  height: 100%;
-  min-height: 0;
-  background: var(--bg-sheet);
-}
-
-.toolbar {
-  display: flex;
-  flex: none;
-  align-items: center;
+.cluster-panel > :deep(.toolbar) {
   gap: var(--s-3);
-  height: 34px;
   padding: 0 var(--s-2) 0 var(--s-3);
-  border-bottom: 1px solid var(--line);
   font-size: var(--text-sm);
   white-space: nowrap;
 }
@@ -144,10 +133,6 @@ whileOnScreen(
 
 .summary {
   color: var(--text-muted);
-}
-
-.fill {
-  flex: 1;
 }
 
 .asked {

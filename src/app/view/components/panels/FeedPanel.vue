@@ -17,6 +17,7 @@ import FeedLine from './FeedLine.vue';
 import FeedValues from './FeedValues.vue';
 import MissingLine from './MissingLine.vue';
 import NewestList from './NewestList.vue';
+import PanelFrame from './PanelFrame.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -82,8 +83,8 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
 </script>
 
 <template>
-  <section class="feed-panel" :aria-label="t('panels.feedPanel.label', { name })">
-    <div class="toolbar">
+  <PanelFrame class="feed-panel" :label="t('panels.feedPanel.label', { name })">
+    <template #toolbar-start>
       <FilterField v-model="pathFilter" :label="t('panels.filterPath')" />
       <Select
         v-model="kind"
@@ -93,7 +94,8 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
         :label="t('panels.feedPanel.kind')"
         :options="options"
       />
-      <span class="fill" />
+    </template>
+    <template #toolbar-end>
       <Badge v-if="frozen" tone="warning"
         >{{ t('panels.feedPanel.paused') }} · {{ count('panels.newer', behind) }}</Badge
       >
@@ -109,7 +111,7 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
         :disabled="rows.length === 0"
         @click="feed.clear(connectionId)"
       />
-    </div>
+    </template>
     <NewestList
       v-if="rows.length > 0"
       v-slot="{ item }"
@@ -149,34 +151,17 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
       :title="t('panels.feedPanel.emptyTitle')"
       :text="t('panels.feedPanel.emptyText')"
     />
-  </section>
+  </PanelFrame>
 </template>
 
 <style scoped>
-.feed-panel {
-  display: flex;
-  flex-direction: column;
-  height: 100%;
-  min-height: 0;
-  background: var(--bg-sheet);
-}
-
-.toolbar {
-  display: flex;
-  flex: none;
-  align-items: center;
+.feed-panel > :deep(.toolbar) {
   gap: var(--s-1);
-  height: 34px;
   padding: 0 var(--s-2);
-  border-bottom: 1px solid var(--line);
 }
 
 .kind {
   width: 148px;
-}
-
-.fill {
-  flex: 1;
 }
 
 .list {

@@ -14,6 +14,7 @@ import EmptyState from '../base/EmptyState.vue';
 import FilterField from '../patterns/FilterField.vue';
 import MissingLine from './MissingLine.vue';
 import NewestList from './NewestList.vue';
+import PanelFrame from './PanelFrame.vue';
 import RequestLine from './RequestLine.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
@@ -54,16 +55,17 @@ requests.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.hi
 </script>
 
 <template>
-  <section class="requests-panel" :aria-label="t('panels.requestsPanel.label', { name: state?.name ?? '' })">
-    <div class="toolbar">
+  <PanelFrame class="requests-panel" :label="t('panels.requestsPanel.label', { name: state?.name ?? '' })">
+    <template #toolbar-start>
       <FilterField v-model="filter" :label="t('panels.requestsPanel.filter')" />
       <Checkbox v-model="failedOnly" :label="t('panels.requestsPanel.failedOnly')" />
-      <span class="fill" />
+    </template>
+    <template #toolbar-end>
       <span v-if="state" class="all numeric">
         {{ count('panels.requestsPanel.all', state.totals.requests) }},
         {{ t('panels.requestsPanel.bytes', { out: bytes(state.totals.bytesOut), in: bytes(state.totals.bytesIn) }) }}
       </span>
-    </div>
+    </template>
     <div class="heads table-head request-grid" aria-hidden="true">
       <span v-for="column in COLUMNS" :key="column" :class="column">{{
         t(`panels.requestsPanel.columns.${column}`)
@@ -102,32 +104,15 @@ requests.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.hi
         t('panels.requestsPanel.slowest', { time: duration(totals.slowestMs) })
       }}</span>
     </footer>
-  </section>
+  </PanelFrame>
 </template>
 
 <style scoped>
-.requests-panel {
-  display: flex;
-  flex-direction: column;
-  height: 100%;
-  min-height: 0;
-  background: var(--bg-sheet);
-}
-
-.toolbar {
-  display: flex;
-  flex: none;
-  align-items: center;
+.requests-panel > :deep(.toolbar) {
   gap: var(--s-3);
-  height: 34px;
   padding: 0 var(--s-3) 0 var(--s-2);
-  border-bottom: 1px solid var(--line);
   font-size: var(--text-sm);
   white-space: nowrap;
-}
-
-.fill {
-  flex: 1;
 }
 
 .all {

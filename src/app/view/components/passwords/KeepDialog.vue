@@ -3,15 +3,14 @@
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 import { computed, ref } from 'vue';
 import type { SecretsState } from '../../../contract/secrets.ts';
-import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
 import { useKeepingStore } from '../../stores/keeping.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
+import { useAttempt } from '../base/use-attempt.ts';
 
 const { state } = defineProps<{ state: SecretsState }>();
 const emit = defineEmits<{ close: [] }>();
@@ -23,8 +22,7 @@ const current = ref<string>('');
 const passphrase = ref<string>('');
 const repeated = ref<string>('');
 const anew = ref<boolean>(false);
-const busy = ref<boolean>(false);
-const failure = ref<Failure | null>(null);
+const { busy, failure, attempt } = useAttempt();
 
 const under = computed(() => state.kind === 'passphrase' && state.chosen);
 const differs = computed(
@@ -37,9 +35,7 @@ const ready = computed(() => {
 
 async function save(): Promise<void> {
   if (busy.value || !ready.value) return;
-  busy.value = true;
-  failure.value = null;
-  try {
+  await attempt(async () => {
     await keeping.keep({
       kind: kind.value,
       ...(kind.value === 'passphrase' ? { passphrase: passphrase.value } : {}),
@@ -47,11 +43,7 @@ async function save(): Promise<void> {
       anew: anew.value,
     });
     emit('close');
-  } catch (thrown) {
-    failure.value = failureOf(thrown);
-  } finally {
-    busy.value = false;
-  }
+  });
 }
 </script>
 

@@ -1,0 +1,33 @@
+/** The busy and failure state of a dialog or form that calls the backend and shows the error in place. */
+
+import { ref, shallowRef, type Ref, type ShallowRef } from 'vue';
+import type { Failure } from '../../../contract/shapes.ts';
+import { failureOf } from '../../stores/backend.ts';
+
+export interface AttemptState {
+  readonly busy: Readonly<Ref<boolean>>;
+  /** The last attempt's error, for an `ErrorNote`. The component may also set or clear it. */
+  readonly failure: ShallowRef<Failure | null>;
+  /** Clears `failure`, starts `work` synchronously and stores what it throws. It never rejects. */
+  readonly attempt: (work: () => Promise<void>) => Promise<void>;
+}
+
+/** Does not prevent concurrent attempts: check `busy` first, or disable the button with it. */
+export function useAttempt(): AttemptState {
+  const busy = ref<boolean>(false);
+  const failure = shallowRef<Failure | null>(null);
+
+  async function attempt(work: () => Promise<void>): Promise<void> {
+    busy.value = true;
+    failure.value = null;
+    try {
+      await work();
+    } catch (thrown) {
+      failure.value = failureOf(thrown);
+    } finally {
+      busy.value = false;
+    }
+  }
+
+  return { busy, failure, attempt };
+}

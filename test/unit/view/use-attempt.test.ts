@@ -1,0 +1,29 @@
+import { describe, expect, it } from 'vitest';
+import { useAttempt } from '../../../src/app/view/components/base/use-attempt.ts';
+import { failed } from './fake-api.ts';
+
+describe('useAttempt', () => {
+  it('starts the work synchronously and is busy until it ends', async () => {
+    const { busy, failure, attempt } = useAttempt();
+    let busyAtStart = false;
+    const done = attempt(async () => void (busyAtStart = busy.value));
+    expect([busyAtStart, busy.value]).toEqual([true, true]);
+    await done;
+    expect([busy.value, failure.value]).toEqual([false, null]);
+  });
+
+  it('stores an error instead of rejecting, and clears it when the next attempt starts', async () => {
+    const { busy, failure, attempt } = useAttempt();
+    await attempt(() => Promise.reject(failed('NoAuth')));
+    expect([busy.value, failure.value?.code]).toEqual([false, 'NoAuth']);
+    const retry = attempt(() => Promise.resolve());
+    expect(failure.value).toBeNull();
+    await retry;
+  });
+
+  it('keeps a failure that the work itself sets', async () => {
+    const { failure, attempt } = useAttempt();
+    await attempt(async () => void (failure.value = failed('BadVersion').failure));
+    expect(failure.value?.code).toBe('BadVersion');
+  });
+});
