@@ -5,6 +5,7 @@ import { useProductStatus } from '../../../src/features/lenses/view/use-product-
 import { useAppStore } from '../../../src/app/view/stores/app.ts';
 import { provideBackend } from '../../../src/app/view/stores/backend.ts';
 import { useLensesStore } from '../../../src/features/lenses/view/store.ts';
+import '../../../src/features/lenses/view/messages.ts';
 import { fakeApi } from './fake-api.ts';
 
 const KAFKA: Product = { lens: 'kafka', name: 'Kafka', root: '/kafka', certain: true, brief: '', ordinary: false };
