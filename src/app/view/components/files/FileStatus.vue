@@ -13,7 +13,7 @@ const { bytes } = useFormat();
 </script>
 
 <template>
-  <section class="status" :aria-label="t('workbench.status')">
+  <section class="status status-bar" :aria-label="t('workbench.status')">
     <span class="mono truncate selectable">{{ visible(source.file) }}</span>
     <span class="read-only"><Lock :size="11" aria-hidden="true" />{{ t('common.readOnly') }}</span>
     <span class="gap" />
@@ -25,21 +25,6 @@ const { bytes } = useFormat();
 </template>
 
 <style scoped>
-.status {
-  display: flex;
-  flex: none;
-  align-items: center;
-  gap: var(--s-3);
-  height: 24px;
-  padding: 0 var(--s-3);
-  overflow: hidden;
-  border-top: 1px solid var(--line);
-  background: var(--bg-chrome);
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-  white-space: nowrap;
-}
-
 .mono {
   color: var(--text);
   font-size: var(--text-xs);

@@ -44,7 +44,7 @@ const sizeTitle = computed(() =>
 </script>
 
 <template>
-  <footer class="status">
+  <footer class="status view-footer">
     <span v-for="fact in facts" :key="fact">{{ fact }}</span>
     <button v-if="problem" type="button" class="problem truncate" @click="emit('goTo', problem.line, problem.column)">
       <TriangleAlert :size="12" aria-hidden="true" />
@@ -66,17 +66,6 @@ const sizeTitle = computed(() =>
 
 <style scoped>
 .status {
-  display: flex;
-  flex: none;
-  align-items: center;
-  gap: var(--s-3);
-  height: 24px;
-  padding: 0 var(--s-3);
-  border-top: 1px solid var(--line);
-  background: var(--bg-sunken);
-  color: var(--text-muted);
-  font-size: var(--text-xs);
-  white-space: nowrap;
   overflow-x: clip;
 }
 

@@ -93,7 +93,7 @@ requests.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.hi
       :title="t('panels.requestsPanel.emptyTitle')"
       :text="t('panels.requestsPanel.emptyText')"
     />
-    <footer v-if="totals.requests > 0" class="totals numeric">
+    <footer v-if="totals.requests > 0" class="totals view-footer numeric">
       <span>{{ count('panels.requestsPanel.totals', totals.requests) }}</span>
       <span v-if="totals.failed > 0" class="failed">{{ count('panels.requestsPanel.failed', totals.failed) }}</span>
       <span>{{ t('panels.requestsPanel.bytes', { out: bytes(totals.bytesOut), in: bytes(totals.bytesIn) }) }}</span>
@@ -131,20 +131,6 @@ requests.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.hi
 
 .list {
   flex: 1;
-}
-
-.totals {
-  display: flex;
-  flex: none;
-  align-items: center;
-  gap: var(--s-3);
-  height: 24px;
-  padding: 0 var(--s-3);
-  border-top: 1px solid var(--line);
-  background: var(--bg-sunken);
-  color: var(--text-muted);
-  font-size: var(--text-xs);
-  white-space: nowrap;
 }
 
 .failed {

@@ -63,7 +63,7 @@ async function endWrites(): Promise<void> {
 </script>
 
 <template>
-  <section class="status" :class="health" :aria-label="t('workbench.status')">
+  <section class="status status-bar" :class="health" :aria-label="t('workbench.status')">
     <span class="state" role="status">
       <Spinner v-if="health === 'waiting' || health === 'lost'" :size="10" />
       <span v-else class="lamp" :class="health" aria-hidden="true" />
@@ -138,18 +138,7 @@ async function endWrites(): Promise<void> {
 
 <style scoped>
 .status {
-  display: flex;
-  flex: none;
-  align-items: center;
-  gap: var(--s-3);
-  height: 24px;
   padding: 0 var(--s-2) 0 var(--s-3);
-  overflow: hidden;
-  border-top: 1px solid var(--line);
-  background: var(--bg-chrome);
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-  white-space: nowrap;
 }
 
 .status .mono {
