@@ -37,7 +37,7 @@ export function checkFeatures(root, graph) {
   }
   for (const [file, targets] of graph) {
     problems.push(...targets.flatMap((target) => checkImport(manifests, file, target) ?? []));
-    problems.push(...checkNamespaces(manifests, file, textOf(root, file)));
+    if (/^src\/(app|features)\//.test(file)) problems.push(...checkNamespaces(manifests, file, textOf(root, file)));
   }
   const imported = new Set(
     [...graph].flatMap(([file, targets]) => targets.filter((target) => featureOf(target) !== featureOf(file))),
