@@ -36,10 +36,15 @@ const extendedFiles = [
 /** These depend on the cryptography library, so they run a second time in Electron, which has BoringSSL. */
 const electronRuntimeFiles = [
   'test/interop/tls-*.test.ts',
-  'test/interop/{way-tls,way-ssh,server-tls,server-sasl,quorum-tls}.test.ts',
+  'test/interop/way-tls.test.ts',
+  'test/interop/way-ssh.test.ts',
+  'test/interop/server-tls.test.ts',
+  'test/interop/server-sasl.test.ts',
+  'test/interop/quorum-tls.test.ts',
   'test/unit/client/sasl.test.ts',
   'test/unit/ensemble/peer/sasl-peers.test.ts',
-  'test/unit/ensemble/processors/{access,sasl}.test.ts',
+  'test/unit/ensemble/processors/access.test.ts',
+  'test/unit/ensemble/processors/sasl.test.ts',
   'test/unit/monitoring/webhooks.test.ts',
   'test/unit/platform/{secrets,way}/**/*.test.ts',
 ];

@@ -1,11 +1,17 @@
 /** Finds the Electron release that scripts/install-electron.sh provides. `npm run package` uses the same one. */
 
+import { createRequire } from 'node:module';
+
 export interface ElectronRelease {
   readonly directory: string;
   readonly executable: string;
   readonly version: string;
 }
 
-const script = new URL('../../scripts/lib/find-electron.mjs', import.meta.url).href;
-
-export const { findElectron } = (await import(script)) as { findElectron: () => ElectronRelease | undefined };
+/** Loads the script only when it is called, because the bundled simulator includes this file but not the script. */
+export function findElectron(): ElectronRelease | undefined {
+  const script = createRequire(import.meta.url)('../../scripts/lib/find-electron.mjs') as {
+    findElectron(): ElectronRelease | undefined;
+  };
+  return script.findElectron();
+}

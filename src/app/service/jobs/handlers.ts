@@ -35,12 +35,12 @@ export function transferHandlers(
     'jobs.read': ({ work, dryRun, nodesPerSecondMax = null }) => {
       const reads = work.kind === 'export' || work.kind === 'compare';
       if (!reads && !dryRun)
-        throw new UsageError('InvalidParams', `dryRun: a ${work.kind} writes, and is started by transfer.write`);
+        throw new UsageError('InvalidParams', `dryRun: a ${work.kind} writes, and is started by jobs.write`);
       return service.start(sources.workOn(work), dryRun, nodesPerSecondMax);
     },
     'jobs.write': ({ connectionId, work, nodesPerSecondMax }) => {
       if (work.kind === 'export' || work.kind === 'compare')
-        throw new UsageError('InvalidParams', `work: a ${work.kind} is started by transfer.read`);
+        throw new UsageError('InvalidParams', `work: a ${work.kind} is started by jobs.read`);
       if (work.connectionId !== connectionId)
         throw new UsageError('InvalidParams', 'connectionId: not the connection that the work writes to');
       return service.start(sources.workOn(work), false, nodesPerSecondMax);

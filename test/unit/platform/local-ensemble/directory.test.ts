@@ -137,7 +137,7 @@ test('one that was never whole is made anew; one with data is not touched', asyn
 
 test.each([
   ['version-2', /zooscope server zoo\.cfg, with dataDir=/],
-  ['zoo_sample.cfg', /zooscope server .*zoo_sample\.cfg$/],
+  ['zoo_sample.cfg', /zooscope server ".*zoo_sample\.cfg"$/],
   ['photos', /choose an empty or a new directory$/],
 ])('says how one server is started where there is %s', async (name, message) => {
   mkdirSync(join(directory, name), { recursive: true });
