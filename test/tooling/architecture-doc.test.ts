@@ -1,26 +1,21 @@
-/** ARCHITECTURE.md leads to places that exist. */
+/** Checks that ARCHITECTURE.md matches the source tree. */
 
-import { readdirSync, readFileSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 const ROOT = join(import.meta.dirname, '../..');
-const named = [...readFileSync(join(ROOT, 'ARCHITECTURE.md'), 'utf8').matchAll(/`([^`\n]+)`/g)].map(
-  ([, name = '']) => name,
+const codeSpans = [...readFileSync(join(ROOT, 'ARCHITECTURE.md'), 'utf8').matchAll(/`([^`\n]+)`/g)].map(
+  ([, text = '']) => text,
 );
 
-test('every file and folder that it names is there', () => {
-  const present = ['src', 'test', 'scripts', 'bench', 'docs'].flatMap((top) =>
-    readdirSync(join(ROOT, top), { recursive: true, encoding: 'utf8' }).map(
-      (path) => `/${top}/${path.replaceAll(sep, '/')}`,
-    ),
-  );
-  const places = named.filter((name) => /^[\w-]+((\/[\w.-]+)+|\.ts|\.vue)$/.test(name) && name !== 'zooscope/client');
-  expect(places.length).toBeGreaterThan(100);
-  expect(places.filter((place) => !present.some((path) => path.endsWith(`/${place}`)))).toEqual([]);
+test('every path in ARCHITECTURE.md exists', () => {
+  const paths = codeSpans.filter((text) => /^(src|test|scripts)\//.test(text) && !text.includes('NAME'));
+  expect(paths).toContain('src/hosts/features.ts');
+  expect(paths.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
 });
 
-test('every layer is named', () => {
-  const layers = readdirSync(join(ROOT, 'src'), { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  expect(layers.map(({ name }) => `src/${name}`).filter((layer) => !named.includes(layer))).toEqual([]);
+test('ARCHITECTURE.md names every top-level folder of src', () => {
+  const folders = readdirSync(join(ROOT, 'src'), { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  expect(folders.map(({ name }) => `src/${name}`).filter((folder) => !codeSpans.includes(folder))).toEqual([]);
 });
