@@ -1,9 +1,9 @@
 /**
- * One `get` from the start of the process to its end: `zooscope sh` beside zkCli, in turn, on one Apache server.
+ * Measures one `get` from process start to exit. `zooscope sh` and zkCli run in turns against one Apache server.
  *
- *     npm run bench:console
+ * npm run bench:console
  *
- * zkCli's Java is started as zkCli.sh starts it. Needs a build (out/).
+ * The JVM of zkCli is started the same way as in zkCli.sh. Requires a build in out/.
  */
 import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
@@ -12,14 +12,18 @@ import { classpath, cleanUp, host, startServer, workDirectory } from '../scripts
 import { median, printTable, ratio } from './lib/table.mjs';
 
 const ROUNDS = 15;
-// As it is installed: in a checkout the command first looks whether it has to build.
+// Measure a copy that is laid out like an installation. In a checkout, the command first checks whether it has to
+// build.
 for (const part of ['bin', 'package.json', 'out/main'])
   cpSync(new URL(`../${part}`, import.meta.url), join(workDirectory, 'app', part), { recursive: true });
 const cli = join(workDirectory, 'app/bin/zooscope.js');
-/** Without options for Node or Java that the machine may have set. */
+/** A minimal environment, which excludes any Node or Java options that are set on this machine. */
 const env = { PATH: process.env['PATH'], ZOOSCOPE_HOME: join(workDirectory, 'home') };
 
-/** @param {readonly string[]} command @returns {number} ms */
+/**
+ * @param {readonly string[]} command
+ * @returns {number} The run time in milliseconds.
+ */
 function timed([program = '', ...args]) {
   const start = performance.now();
   const printed = execFileSync(program, args, { env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });

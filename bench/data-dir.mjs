@@ -1,4 +1,8 @@
-/** Opens and searches a large data directory: `node bench/data-dir.mjs [--gigabytes 10] [--nodes 2000000]`, after a build. Needs GNU time. */
+/**
+ * Measures opening and searching a large data directory. Requires a build and GNU time.
+ *
+ * node bench/data-dir.mjs [--gigabytes 10] [--nodes 2000000]
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, statfsSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,7 +21,7 @@ const home = mkdtempSync(join(tmpdir(), 'zooscope-bench-'));
 const folder = join(home, 'version-2');
 const cli = [process.execPath, join(import.meta.dirname, '../bin/zooscope.js')];
 
-/** @param {string} what @param {string[]} command */
+/** @param {string} label @param {string[]} command */
 function measure(what, ...command) {
   const { status, stdout, stderr } = spawnSync('time', ['-f', '%e %U %S %M', ...command], {
     encoding: 'utf8',

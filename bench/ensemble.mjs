@@ -1,21 +1,21 @@
 /**
- * Three servers of ours beside three of Apache's: started from the same configuration, on the same machine, by turns,
- * under the same neutral clients; medians.
+ * Compares an ensemble of three Zooscope servers with an ensemble of three Apache servers. Both use the same
+ * configuration, machine and load generator, and they run in turns. The results are medians.
  *
- *   npm run build && npm run bench:ensemble                 all of it, some four minutes
- *   node bench/ensemble.mjs --runs 1 --seconds 0.5          a quick look
- *   node bench/ensemble.mjs --only loads --at 8,64          one part (starts, loads): at some numbers of connections
- *   node bench/ensemble.mjs --profile DIR                   only ours under the loads, with CPU profiles of all three
+ * - Full run (about four minutes): `npm run build && npm run bench:ensemble`
+ * - Quick run: `node bench/ensemble.mjs --runs 1 --seconds 0.5`
+ * - One part (starts or loads) with given connection counts: `node bench/ensemble.mjs --only loads --at 8,64`
+ * - CPU profiles of the three Zooscope servers under load: `node bench/ensemble.mjs --profile DIR`
  *
- * The connections of a load are spread over the three servers; each keeps 8 requests in flight; values are 100 bytes.
- * CPU is µs of processor time of all three for each request, which other programs on the machine do not change.
+ * The connections are spread over the three servers. Each keeps 8 requests in flight, and values are 100 bytes. CPU is
+ * the CPU time of all three servers per request in µs, which other programs on the machine do not affect.
  *
- * Limits: all three servers, and the client, share one machine, so throughput is that of its processors and its one
- * disk, not that of three machines; nothing here crosses a network. Apache's servers have run for a while before the
- * loads are measured, as ours have, but a Java server goes on getting faster for minutes. Time without writes is from
- * kill -9 to the first write that was asked for after it and acknowledged; clients look for a server every 5 ms.
- * Resident memory counts pages that processes share once for each; three Node processes with nothing in them have some
- * 130 MiB, so a quarter of what three small Java servers have at their start is out of reach.
+ * Limitations: the three servers and the client share one machine, so its CPUs and its single disk limit the
+ * throughput, and no traffic crosses a network. Both ensembles are warmed up before the measurement, but a Java server
+ * keeps getting faster for minutes. Write downtime is the time from kill -9 to the acknowledgement of the first write
+ * that was sent after it; clients try to reconnect every 5 ms. Resident memory counts shared pages once per process.
+ * Three empty Node processes use about 130 MiB, so the target of a quarter of the initial memory of three small Java
+ * servers cannot be reached.
  */
 import { mkdirSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -45,11 +45,16 @@ const KILLS = 2;
 const loads = /** @type {const} */ (['set', 'create']);
 
 /** @typedef {import('./lib/bench-ensemble.mjs').BenchEnsemble} BenchEnsemble */
-/** What was measured, for each kind. @typedef {Record<string, number[]>} Samples */
+/**
+ * The measured values, by server kind.
+ * @typedef {Record<string, number[]>} Samples
+ */
 
 const noSamples = () => /** @type {Samples} */ ({ apache: [], ours: [] });
 
-/** @param {string} what @param {Samples} samples @param {string} aim @param {number} [digits] @param {number} [unit] */
+/**
+ * @param {string} label @param {Samples} samples @param {string} target @param {number} [digits] @param {number} [unit]
+ */
 function row(what, samples, aim, digits = 0, unit = 1) {
   const [apache = NaN, ours = NaN] = kinds.map((kind) => median(samples[kind] ?? []) / unit);
   return [what, apache.toFixed(digits), ours.toFixed(digits), ratio(ours, apache), aim];

@@ -1,9 +1,8 @@
 /**
- * Reads a Kafka of 10,000 partitions and one of 100,000 through its lens, on one Apache server, beside an export of the same tree.
+ * Measures the Kafka lens on trees of 10,000 and 100,000 partitions on one Apache server, and compares it with an
+ * export of the same tree. Requires a build in out/.
  *
- *     node bench/lenses.mjs
- *
- * Needs a build (out/).
+ * node bench/lenses.mjs
  */
 import { join } from 'node:path';
 import { cleanUp, host, startServer, workDirectory } from '../scripts/golden/launch.mjs';
@@ -17,7 +16,10 @@ const OF_A_TOPIC = Array.from({ length: 50 }, () => [1, 2, 3]);
 
 process.env['ZOOSCOPE_HOME'] = join(workDirectory, 'home');
 
-/** No broker is registered: each partition is part of a finding. @param {number} port @param {string} root @param {number} partitions */
+/**
+ * The tree has no registered broker, so the lens reports every partition in a finding.
+ * @param {number} port @param {string} root @param {number} partitions
+ */
 async function plant(port, root, partitions) {
   const session = await PipelinedSession.open(host, port);
   const create = (/** @type {string} */ path, value = '') => session.send(op.create, createBody(root + path, value));

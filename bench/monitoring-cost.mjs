@@ -1,8 +1,11 @@
 /**
- * What monitoring costs. `live`: requests, processor time and another client's latency on three Apache servers, in minutes
- * with and without `zooscope watch` by turns. `month`: memory and disk after a simulated month, and the time to draw it.
+ * Measures the overhead of health monitoring.
  *
- *     node bench/monitoring-cost.mjs live|month
+ * `live` measures requests, CPU time and another client's latency on three Apache servers, alternating between minutes
+ * with and without `zooscope watch`. `month` measures memory and disk usage after a simulated month, and the time to
+ * draw the charts.
+ *
+ * node bench/monitoring-cost.mjs live|month
  */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
@@ -23,7 +26,10 @@ async function live() {
   const zk = await openSession(hosts);
   await zk.create('/other', null);
 
-  /** One minute of a client that writes and reads 20 times a second. @param {boolean} watched */
+  /**
+   * Runs a client for one minute that writes and reads 20 times per second.
+   * @param {boolean} watched
+   */
   async function minute(watched) {
     let sent = 0;
     const watch = watched
@@ -62,7 +68,11 @@ async function live() {
   await ensemble.stop();
 }
 
-/** From a click on a span to the frame after its lines have changed, ms; runs in the page. @param {string} label */
+/**
+ * Returns a script for the page that measures the milliseconds from a click on a time range until the frame after the
+ * chart has changed.
+ * @param {string} label
+ */
 const drawing = (label) => `new Promise((resolve) => {
   const began = performance.now();
   const observer = new MutationObserver(() => (observer.disconnect(), requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - began)))));

@@ -1,10 +1,11 @@
 /**
- * Which alarms `zooscope watch` raises with its usual rules, and when, as things happen to three real servers. 20 minutes.
+ * Injects faults into three real servers, and prints which alerts `zooscope watch` raises with its default rules, and
+ * when. A run takes 20 minutes.
  *
- *     node bench/monitoring-faults.mjs apache|ours [--srvr-only] [--prometheus]
+ * node bench/monitoring-faults.mjs apache|ours [--srvr-only] [--prometheus]
  *
- * Needs strace, which makes the slow disk. With --prometheus the exported rules run in a real one beside it; Apache's servers
- * then need their PrometheusMetricsProvider, which Debian's package lacks (ZOOKEEPER_HOME).
+ * Requires strace, which simulates the slow disk. With --prometheus, a real Prometheus also evaluates the exported
+ * rules. Apache's servers then need PrometheusMetricsProvider, which Debian's package lacks, so set ZOOKEEPER_HOME.
  */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -40,7 +41,7 @@ const watch = startWatch([hosts, '--probe', '--listen', String(pagePort)], (line
     );
 });
 
-/** Says each alert when it begins to fire. */
+/** Starts Prometheus and logs each alert when it starts to fire. */
 async function startPrometheus() {
   const rules = join(workDirectory, 'alerts.yml');
   const config = join(workDirectory, 'prometheus.yml');
@@ -86,7 +87,10 @@ async function startPrometheus() {
   }, 3_000);
 }
 
-/** So many requests a second, in ten bursts. @param {number} perSecond @param {number} forSeconds @param {() => Promise<unknown>} request */
+/**
+ * Sends `perSecond` requests per second, in ten bursts per second.
+ * @param {number} perSecond @param {number} forSeconds @param {() => Promise<unknown>} request
+ */
 async function load(perSecond, forSeconds, request) {
   for (const endMs = Date.now() + forSeconds * 1000; Date.now() < endMs;)
     await Promise.allSettled([sleep(100), ...Array.from({ length: perSecond / 10 }, request)]);

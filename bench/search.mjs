@@ -1,11 +1,11 @@
 /**
- * Searches by name and by value on one Apache server, beside the way zk_shell does them; what another client feels
- * meanwhile; and the frames of the window while hits stream in.
+ * Compares searches by name and by value on one Apache server with the method that zk_shell uses. Also measures another
+ * client's latency during a search, and the UI's frame times while hits stream in.
  *
- *     npm run bench:search -- [--parts 20] [--only window]
+ * npm run bench:search -- [--parts 20] [--only window]
  *
- * A part has 50,000 nodes of 100 bytes. kazoo goes through one part, since all would take it a quarter of an hour; so does
- * Zooscope, before it goes through all. Needs a build (out/).
+ * A part is a subtree of 50,000 znodes of 100 bytes each. kazoo searches only one part, because the whole tree would
+ * take 15 minutes. Zooscope searches one part and then the whole tree. Requires a build in out/.
  */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -94,7 +94,10 @@ async function measureCommands(port) {
   printTable(rows);
 }
 
-/** In the page: starts the search, and gives the time to the first hit and the length of each frame until it ends. */
+/**
+ * Runs in the page. Starts the search, and returns the time to the first hit and the duration of each frame until the
+ * search ends.
+ */
 function framesOfSearch() {
   return new Promise((resolve) => {
     const began = performance.now();

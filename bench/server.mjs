@@ -1,16 +1,17 @@
 /**
- * Our server beside Apache's: the same load from one neutral client program, in turns, several rounds, medians.
+ * Compares Zooscope's server with Apache's. The same load generator runs against both in turns for several rounds, and
+ * the results are medians.
  *
- *   npm run build && npm run bench:server            all of it at 64 connections, about four minutes
- *   node bench/server.mjs --rounds=1 --seconds=0.5   a quick look
- *   node bench/server.mjs --loads=set --at=1,64      some of the loads, at some numbers of connections, and nothing else
- *   node bench/server.mjs --loads=set --bytes=1000   with larger values
- *   node bench/server.mjs --loads= --nodes=100000    only start, memory and restart, with so many nodes
- *   node bench/server.mjs --profile=set              only ours under that load, with a CPU profile beside it
+ * - Full run with 64 connections (about four minutes): `npm run build && npm run bench:server`
+ * - Quick run: `node bench/server.mjs --rounds=1 --seconds=0.5`
+ * - Only some loads and connection counts: `node bench/server.mjs --loads=set --at=1,64`
+ * - Larger values: `node bench/server.mjs --loads=set --bytes=1000`
+ * - Only start, memory and restart, with a given tree size: `node bench/server.mjs --loads= --nodes=100000`
+ * - CPU profile of Zooscope's server under one load: `node bench/server.mjs --profile=set`
  *
- * Latencies are in ms, CPU in µs of processor time for each request, which other programs on the machine do not change.
- * Each connection keeps 8 requests in flight; values are 100 bytes; reads and sets go over 1000 nodes. Both servers
- * write to the same disk with fsync on. Nothing here is asserted: ratios are for people.
+ * Latencies are in ms. CPU is the CPU time per request in µs, which other programs on the machine do not affect. Each
+ * connection keeps 8 requests in flight, values are 100 bytes, and reads and writes are spread over 1,000 znodes. Both
+ * servers write to the same disk with fsync enabled. The benchmark only reports results and asserts nothing.
  */
 import { cleanUp } from '../scripts/golden/launch.mjs';
 import { kinds, restartBenchServer, startBenchServer } from './lib/bench-servers.mjs';
@@ -35,7 +36,10 @@ const rounds = option('rounds', 3);
 const seconds = option('seconds', 1);
 const treeNodes = option('nodes', 1_000_000);
 const dataBytes = option('bytes', 100);
-/** Before each load. Java's compilers need a processor for many seconds: without this Apache's server looks slower than it is. */
+/**
+ * The warm-up time before each load. Java's JIT compilers use a CPU for many seconds, so without a warm-up Apache's
+ * server appears slower than it is.
+ */
 const warmUpSeconds = option('warm', 3);
 const STARTS = 7;
 const DELETIONS = 50_000;

@@ -1,13 +1,15 @@
 /// <reference lib="dom" />
 /**
- * From the command `zooscope serve` to a usable tree in Chromium: its rows are drawn, and a click on one has shown its
- * children. At the first start, on an empty home, three servers are made, started and given the sample tree; at a later
- * one they are started by a click on the start page.
+ * Measures the time from the command `zooscope serve` to a usable tree in Chromium. The tree is usable when its rows
+ * are drawn and a click on a row has shown its children. On the first start the home directory is empty, so three
+ * servers are created, started and filled with the sample tree. On a later start, a click on the start page starts
+ * them.
  *
- *     node bench/start.mjs [--runs 5] [--browser open,launched]
+ * node bench/start.mjs [--runs 5] [--browser open,launched]
  *
- * Each is measured in a browser that is open, with an empty tab and an empty cache, and in one that is launched when the
- * command has printed its address, with a new profile. For the median run it lists where each 100 ms goes.
+ * Each start is measured in two browsers: one that is already open, with an empty tab and cache, and one that is
+ * launched with a new profile after the command has printed its URL. For the median run, the output shows which
+ * processes used the CPU in each 100 ms interval.
  */
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,9 +26,9 @@ const { values } = parseArgs({
 });
 
 const STEP_MS = 100;
-/** A new browser is busy with itself for a moment. */
+/** A newly launched browser uses the CPU for a short time. */
 const SETTLE_MS = 2_000;
-/** Who a process is, by the first that its command line fits. */
+/** A process belongs to the first group whose pattern matches its command line. */
 const WHO = {
   page: /--type=renderer(?!.*--top-chrome-webui)/,
   browser: /chrom/,
@@ -37,12 +39,21 @@ const WHO = {
 const ROWS = 'rows are drawn';
 const USABLE = 'a click has shown children';
 
-/** @typedef {Record<string, number>} Marks when what happened, by the wall clock */
+/**
+ * The wall-clock time of each milestone, by name.
+ * @typedef {Record<string, number>} Marks
+ */
 /** @typedef {{ marks: Marks, steps: Record<string, number>[] }} Run */
 
-/** Within the page, so that no message to and from the browser is in the figures. @param {{ later: boolean, names: string[] }} how */
+/**
+ * Runs inside the page, so that round trips to the browser are not measured.
+ * @param {{ later: boolean, names: string[] }} options
+ */
 async function usePage({ later, names: [rows = '', usable = ''] }) {
-  /** @param {string} selector @returns {Promise<Element>} after the frame that has it */
+  /**
+   * @param {string} selector
+   * @returns {Promise<Element>} The element, after the first frame that contains it.
+   */
   const drawn = (selector) =>
     new Promise((resolve) => {
       const observer = new MutationObserver(() => look());
@@ -71,7 +82,10 @@ async function usePage({ later, names: [rows = '', usable = ''] }) {
   return { ...marks, [usable]: Date.now() };
 }
 
-/** Notes who had the processors in each step. @returns what ends it, and gives the steps */
+/**
+ * Samples the CPU time of each process group at every interval.
+ * @returns A function that stops the sampling and returns the samples.
+ */
 function watchProcessors() {
   const before = new Map(descendants().map(({ pid, cpuMs }) => [pid, cpuMs]));
   const beganMs = Date.now();
@@ -93,7 +107,10 @@ function watchProcessors() {
   };
 }
 
-/** From the times of the servers' files. @param {string} home @returns {Marks} */
+/**
+ * Derives the servers' milestones from the modification times of their files.
+ * @param {string} home @returns {Marks}
+ */
 function serverMarks(home) {
   const files = readdirSync(home, { recursive: true, encoding: 'utf8' });
   const written = (/** @type {RegExp} */ name) =>
@@ -101,7 +118,12 @@ function serverMarks(home) {
   return { 'three servers are started': written(/running/), 'they have a leader': written(/currentEpoch$/) };
 }
 
-/** @param {string} home @param {boolean} later @param {boolean} open whether the browser is @returns {Promise<Run>} */
+/**
+ * @param {string} home
+ * @param {boolean} later
+ * @param {boolean} open Whether the browser is already open when the command starts.
+ * @returns {Promise<Run>}
+ */
 async function start(home, later, open) {
   const waiting = open ? await launchPlainTab() : null;
   if (waiting !== null) await delay(SETTLE_MS);

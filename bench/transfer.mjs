@@ -1,12 +1,12 @@
 /**
- * Export and import of whole subtrees through the command line, beside a straightforward pipelined kazoo script that
- * does the same, alternating in the same run, on one Apache server; and what another client of the server feels of it.
+ * Compares the CLI's export and import of whole subtrees with a simple pipelined kazoo script. The two run in turns
+ * against one Apache server, while a probe measures another client's latency.
  *
- *     npm run bench:transfer -- [--sizes 100000,1000000] [--runs 2] [--data 100] [--no-kazoo] [--no-delete]
+ * npm run bench:transfer -- [--sizes 100000,1000000] [--runs 2] [--data 100] [--no-kazoo] [--no-delete]
  *
- * Prints for each size and program: nodes a second (median of the runs), its processor time and the server's, peak resident
- * memory, and the probe's read and write times meanwhile (median / 99th percentile) beside those of an idle server.
- * Needs a build (out/).
+ * For each size and program, prints the znodes per second (median of the runs), the CPU time of the program and of the
+ * server, the peak resident memory, and the probe's read and write latencies (median / p99) next to those of an idle
+ * server. Requires a build in out/.
  */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -32,7 +32,7 @@ const { values } = parseArgs({
 const cli = process.env['ZOOSCOPE_CLI'] ?? new URL('../out/main/cli.js', import.meta.url).pathname;
 const script = new URL('lib/kazoo_transfer.py', import.meta.url).pathname;
 const python = process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3';
-/** A server as people run it: with the compiler that the tests' quick starts leave out. */
+/** Enables the optimizing JIT compiler, as in production. The tests disable it so that servers start faster. */
 const AS_USUAL = ['-XX:TieredStopAtLevel=4'];
 const IDLE_MS = 2_000;
 const CHILDREN = 1_000;
@@ -106,7 +106,7 @@ async function measureSize({ port, pid }, size) {
     run(`zooscope ${name}`, process.execPath, [cli, ...args, '--quiet']);
   const kazoo = (/** @type {string} */ name, /** @type {string[]} */ args) =>
     run(`kazoo ${name}`, python, [script, ...args]);
-  // A server that has only just started is still compiling its reads, at the cost of whoever comes first.
+  // Warm up the server. A new JVM is still compiling its read path, which would slow down the program that runs first.
   if (!values['no-kazoo'])
     await measuredRun(process.execPath, [
       cli,

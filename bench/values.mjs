@@ -1,15 +1,18 @@
 /**
- * Values that the `gzip`, `zstd` and `lz4` commands have packed: how long opening and saving take here, and what the
- * value weighs afterwards. Medians of 5.
+ * Measures how long it takes to open and save values that were compressed by the `gzip`, `zstd` and `lz4` commands, and
+ * their size after saving. The results are medians of 5 runs.
  *
- *     node bench/values.mjs
+ * node bench/values.mjs
  */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { median, printTable, ratio } from './lib/table.mjs';
 
-/** Sources, bundled as the app's are. @param {string} file */
+/**
+ * Bundles a source file with Vite, as the app's build does, and imports it.
+ * @param {string} file
+ */
 async function bundled(file) {
   const entry = fileURLToPath(new URL(`../${file}`, import.meta.url));
   const built = await build({

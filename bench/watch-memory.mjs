@@ -1,8 +1,8 @@
 /**
- * What a watch costs, our server beside Apache's: live bytes after a full collection, before and after many watches are
- * set. Needs a JDK (jcmd, jstat).
+ * Compares the memory per watch of Zooscope's server and Apache's. It measures the live bytes after a full garbage
+ * collection, before and after setting many watches. Requires a JDK for jcmd and jstat.
  *
- *   npm run build && node bench/watch-memory.mjs [--nodes=100000] [--sessions=200]
+ * npm run build && node bench/watch-memory.mjs [--nodes=100000] [--sessions=200]
  */
 import { cleanUp, freePort, host } from '../scripts/golden/launch.mjs';
 import { createBody, op, pathInt, pathWatch } from '../scripts/golden/raw.mjs';
@@ -47,7 +47,7 @@ async function bytesEach(kind, { sessions, request }) {
   const [first] = held;
   await first?.send(op.create, createBody('/watched', ''));
   for (let n = 0; n < nodes; n++) await first?.send(op.create, createBody(nodePath(n), ''));
-  // Every session has spoken, so that what a connection costs is not counted.
+  // Send one request on every session first, so that the memory of the connections is part of the baseline.
   for (const session of held) {
     await session.send(op.exists, pathWatch('/'));
     await session.settle();

@@ -1,14 +1,16 @@
 /// <reference lib="dom" />
 /**
- * Opening and scrolling a wide node, as a person sees it: the whole app in Chromium on an Apache server, beside what a
- * bare socket needs for the same list, by turns.
+ * Measures opening and scrolling a znode with very many children, in the whole app in Chromium against an Apache
+ * server. Each run also measures the same listing over a plain socket for comparison.
  *
- *     node bench/wide-node.mjs [--sizes 10000,100000,1000000] [--runs 3] [--round-trip MS]
+ * node bench/wide-node.mjs [--sizes 10000,100000,1000000] [--runs 3] [--round-trip MS]
  *
- * Prints for each: milliseconds from the click (or from "list them", where the app asks first) to the frame with the first
- * rows; the longest frame until then, while scrolling end to end, while the tree is filtered, and while the table of
- * children is listed and filtered; resident memory of the page's process and of the
- * app; and how many requests the server counted for the opening, the rows on screen not included.
+ * For each size, prints:
+ * - The milliseconds from the click (or from the confirmation, if the app asks for one) to the first frame with rows.
+ * - The longest frame while opening, scrolling from end to end, filtering the tree, and listing and filtering the table
+ *   of children.
+ * - The resident memory of the renderer process and of the app.
+ * - The number of requests that the server counted for the opening, excluding those for the visible rows.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
@@ -29,15 +31,16 @@ const { values } = parseArgs({
 const sizes = values.sizes.split(',').map(Number);
 const runs = Number(values.runs);
 
-/** Until the window has its rows' stats and its editor, and is at rest. */
+/** The time that the window needs to load the stats of its rows and the editor, and to become idle. */
 const SETTLE_MS = 4_000;
 
 const received = async (/** @type {number} */ port) =>
   Number(/Received: (\d+)/.exec(await fourLetterWord(port, 'srvr'))?.[1] ?? NaN);
 
 /**
- * Clicks and waits for rows, all within the page, so that no message to and from the browser is in the figure.
- * @param {{ path: string, selector: string, mayAsk: boolean }} what
+ * Clicks an element and waits for the child rows. Runs inside the page, so that round trips to the browser are not
+ * measured.
+ * @param {{ path: string, selector: string, mayAsk: boolean }} options
  */
 function clickToRows({ path, selector, mayAsk }) {
   return new Promise((resolve, reject) => {
@@ -61,7 +64,10 @@ function clickToRows({ path, selector, mayAsk }) {
   });
 }
 
-/** Scrolls from end to end in steps, one a frame, and gives the frames' lengths. @param {number} frames */
+/**
+ * Scrolls through the whole tree with one step per frame, and returns the frame durations.
+ * @param {number} frames
+ */
 function scrollThrough(frames) {
   return new Promise((resolve) => {
     const tree = /** @type {HTMLElement} */ (document.querySelector('[role=tree]'));
@@ -74,7 +80,7 @@ function scrollThrough(frames) {
       if (n > 0) lengths.push(now - last);
       last = now;
       if (n++ >= frames) return resolve(lengths);
-      // Slow drags, leaps, and the way back.
+      // The first half of the frames jumps between distant positions. The second half scrolls steadily back to the top.
       const share = n < frames / 2 ? ((n * 37) % (frames / 2)) / (frames / 2) : 1 - (n - frames / 2) / (frames / 2);
       tree.scrollTop = far * share;
       requestAnimationFrame(step);
@@ -84,8 +90,8 @@ function scrollThrough(frames) {
 }
 
 /**
- * Clicks, or types into a field, and gives the longest frame until something is on screen.
- * @param {{ selector: string, text?: string, until: string }} what
+ * Clicks an element or types into it, and returns the longest frame until an element matches the selector `until`.
+ * @param {{ selector: string, text?: string, until: string }} options
  */
 function longestFrame({ selector, text, until }) {
   return new Promise((resolve, reject) => {
@@ -107,7 +113,10 @@ function longestFrame({ selector, text, until }) {
   });
 }
 
-/** Filters the tree, then lists and filters the node's table. @param {Awaited<ReturnType<typeof launchPlainTab>>} page @param {string} path */
+/**
+ * Filters the tree, then lists and filters the table of the znode's children.
+ * @param {Awaited<ReturnType<typeof launchUninstrumentedTab>>} page @param {string} path
+ */
 async function filterAndTable(page, path) {
   const field = '.pane .filter input';
   const filtering = await page.evaluate(longestFrame, {
@@ -129,7 +138,10 @@ async function filterAndTable(page, path) {
   return { filtering, table: Math.max(listing, narrowing) };
 }
 
-/** One run, in an app and a browser of its own. @param {number} port @param {string} path */
+/**
+ * Performs one run with a new app and a new browser.
+ * @param {number} port @param {string} path
+ */
 async function measure(port, path) {
   const [app, page] = await Promise.all([serveApp(`127.0.0.1:${port}`), launchPlainTab()]);
   try {
@@ -180,7 +192,7 @@ const table = [
 try {
   for (const children of sizes) {
     const path = `/wide${children}`;
-    // The server compiles its code and keeps its answer: neither of the two is to pay for that.
+    // Warm up the server's JIT compiler and response cache, so that neither the plain socket nor the app pays for them.
     for (let warm = 0; warm < 3; warm++) await bareListingMs(server.port, path);
     /** @type {Record<string, number>[]} */
     const all = [];

@@ -1,7 +1,7 @@
 /**
- * The clients as processes. Each is given the server and the length of a value, and says `ready`. For each line
- * `OPERATION PATH IN_FLIGHT MS` it keeps so many requests under way for so long, and answers `OPERATIONS PROCESSOR_MICROS`.
- * A request that fails ends it.
+ * Runs each benchmarked client as a child process. The process receives the server address and the value length as
+ * arguments, and prints `ready`. For each input line `OPERATION PATH IN_FLIGHT MS`, it keeps IN_FLIGHT requests
+ * outstanding for MS milliseconds and then prints `OPERATIONS CPU_MICROS`. The process exits if a request fails.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -10,7 +10,10 @@ import { createInterface } from 'node:readline';
 import { classpath, spawnTied } from '../../scripts/golden/launch.mjs';
 
 /** @typedef {{ operation: string, path: string, inFlight: number }} Load */
-/** @typedef {{ operations: number, rate: number, micros: number }} Figures how many, how many a second, and processor time for each */
+/**
+ * The result of one run: the number of operations, the operations per second, and the CPU time per operation in µs.
+ * @typedef {{ operations: number, rate: number, micros: number }} Figures
+ */
 /** @typedef {{ name: string, run(load: Load, ms: number): Promise<Figures> }} Client */
 
 const FROM_NPM = ['node-zookeeper-client', 'zookeeper'];
@@ -21,12 +24,17 @@ const here = import.meta.dirname;
 /** @param {string} name @returns {[string, string[]]} */
 function commandLine(name) {
   if (name === 'kazoo') return [process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3', [join(here, 'kazoo_load.py')]];
-  // Apache's client refuses a reply above 1 MB unless it is told otherwise.
+  // By default, Apache's client rejects a reply larger than 1 MB.
   if (name === 'java') return ['java', ['-Djute.maxbuffer=268435456', '-cp', classpath(), join(here, 'JavaLoad.java')]];
   return [process.execPath, [join(here, 'node-load.mjs'), name]];
 }
 
-/** @param {string} name @param {readonly string[]} given @returns {Promise<Client>} @throws with its last words, when it does not start */
+/**
+ * @param {string} name
+ * @param {readonly string[]} clientArgs
+ * @returns {Promise<Client>}
+ * @throws Error with the end of the client's stderr if the client does not start.
+ */
 async function startClient(name, given) {
   const [command, args] = commandLine(name);
   const child = spawnTied(command, [...args, ...given], ['pipe', 'pipe', 'pipe']);
@@ -54,8 +62,11 @@ async function startClient(name, given) {
 }
 
 /**
- * Starts those that can be had, and names the others. Packages of npm are installed into this folder on first use.
- * @param {readonly string[]} names @param {string} server host:port @param {number} valueBytes
+ * Starts the clients that are available, and prints the names of the missing ones. The npm packages are installed into
+ * this folder on first use.
+ * @param {readonly string[]} names
+ * @param {string} server The server address as host:port.
+ * @param {number} valueBytes
  */
 export async function startClients(names, server, valueBytes) {
   if (names.some((name) => FROM_NPM.includes(name) && !existsSync(join(here, 'node_modules', name)))) {

@@ -1,4 +1,9 @@
-/** A client of Node's under load, as clients.mjs says: node-load.mjs CLIENT HOST:PORT VALUE_BYTES. Each by its own cheapest calls. */
+/**
+ * Puts a Node.js client under load, with the line protocol that clients.mjs describes. Each client is driven through
+ * its cheapest API.
+ *
+ * Usage: node-load.mjs CLIENT HOST:PORT VALUE_BYTES
+ */
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { connect } from 'node:net';
@@ -6,7 +11,10 @@ import { createInterface } from 'node:readline';
 import { connectPayload, createBody, int, op, pathWatch, setDataBody } from '../../scripts/golden/raw.mjs';
 
 /** @typedef {(failure?: unknown) => void} Done */
-/** @typedef {Record<string, (path: string, done: Done) => () => unknown>} Operations each makes a function that sends one request */
+/**
+ * Maps an operation name to a factory. The function that the factory returns sends one request.
+ * @typedef {Record<string, (path: string, done: Done) => () => unknown>} Operations
+ */
 
 const [name = '', server = '', valueBytes] = process.argv.slice(2);
 const value = Buffer.alloc(Number(valueBytes));
@@ -50,7 +58,7 @@ async function overC() {
     debug_level: ZooKeeper.constants.ZOO_LOG_LEVEL_ERROR,
     host_order_deterministic: false,
   });
-  // Else it ends its session over a reply that takes more than a few reads.
+  // Without a higher limit, this client ends its session when a reply takes more than a few socket reads.
   client.init({ response_counter_limit: 100_000 });
   await once(client, 'connect');
   return {
@@ -61,7 +69,11 @@ async function overC() {
   };
 }
 
-/** No client: it sends ready-made bytes and counts the replies. What Node's socket and the kernel cost. @returns {Promise<Operations>} */
+/**
+ * A baseline without a client library, which sends prebuilt frames and counts the replies. It measures the cost of
+ * Node's socket and the kernel alone.
+ * @returns {Promise<Operations>}
+ */
 async function bareSocket() {
   const [host = '', port] = server.split(':');
   const framed = (/** @type {Uint8Array} */ payload) => Buffer.concat([int(payload.length), payload]);
@@ -99,7 +111,13 @@ async function bareSocket() {
   };
 }
 
-/** @param {Operations[string]} operation @param {string} path @param {number} inFlight @param {number} ms @returns {Promise<number>} how many were answered */
+/**
+ * @param {Operations[string]} operation
+ * @param {string} path
+ * @param {number} inFlight
+ * @param {number} ms
+ * @returns {Promise<number>} The number of replies received.
+ */
 function keepBusy(operation, path, inFlight, ms) {
   return new Promise((resolve, reject) => {
     let answered = 0;

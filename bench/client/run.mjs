@@ -1,10 +1,12 @@
 /**
- * Our client beside the others, each a process with one session to the same Apache server, taking turns.
+ * Compares Zooscope's client with other ZooKeeper clients. Each client is a process with one session to the same Apache
+ * server, and the clients run in turns.
  *
- *     npm run bench:client -- [--runs 3] [--ms 400] [--names 100000,1000000] [--only zooscope,kazoo]
+ * npm run bench:client -- [--runs 3] [--ms 400] [--names 100000,1000000] [--only zooscope,kazoo]
  *
- * Prints operations a second and the client's processor time for each, all its threads and the kernel's part included;
- * medians of the runs, after others that warm up. Needs a build (out/). A client that cannot be had is named.
+ * Prints the operations per second and the client's CPU time per operation (all threads, including kernel time). The
+ * results are medians of the runs after a warm-up. Clients that are not available are listed as missing. Requires a
+ * build in out/.
  */
 import { parseArgs } from 'node:util';
 import { cleanUp, host } from '../../scripts/golden/launch.mjs';
@@ -25,11 +27,17 @@ const { values } = parseArgs({
 });
 const widths = values.names.split(',').map(Number);
 const VALUE_BYTES = 100;
-/** A compiler needs so many operations, however long they take; a slow client gets no more than so many turns for them. */
+/**
+ * JIT warm-up depends on the number of operations, not on the time. MAX_WARM_UP_TURNS limits the warm-up of a slow
+ * client.
+ */
 const WARM_OPERATIONS = 50_000;
 const WARM_TURNS_MAX = 6;
 
-/** Many in flight come first: they give the compilers of server and clients their practice. */
+/**
+ * The loads with many requests in flight run first, because they warm up the JIT compilers of the server and the
+ * clients.
+ */
 const loads = [
   ...[256, 1].flatMap((inFlight) =>
     ['get', 'set', 'create'].map((operation) => ({

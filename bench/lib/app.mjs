@@ -1,4 +1,4 @@
-/** The app as a person has it: the web host in a process of its own, and a page in Chromium. */
+/** Runs the app as a user does: the web host in a separate process, and the UI in Chromium. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -10,14 +10,20 @@ import { descendants } from './process-tree.mjs';
 
 const bin = new URL('../../bin/zooscope.js', import.meta.url).pathname;
 
-/** Starts `zooscope serve --connect HOSTS` with an empty home. @param {string} hosts */
+/**
+ * Starts `zooscope serve --connect HOSTS` with an empty home directory.
+ * @param {string} hosts
+ */
 export async function serveApp(hosts) {
   const home = mkdtempSync(join(tmpdir(), 'zooscope-bench-'));
   const app = await serveHome(home, ['--connect', hosts]);
   return { ...app, stop: () => app.stop().then(() => rmSync(home, { recursive: true, force: true })) };
 }
 
-/** Starts `zooscope serve`, and waits for its address. @param {string} home @param {readonly string[]} args */
+/**
+ * Starts `zooscope serve` and waits until it prints its URL.
+ * @param {string} home @param {readonly string[]} args
+ */
 export async function serveHome(home, args) {
   const child = spawn(process.execPath, [bin, 'serve', ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -39,7 +45,7 @@ export async function serveHome(home, args) {
   };
 }
 
-/** Where Chromium is, and how it is started for a bench. */
+/** Returns the path of the Chromium executable and the arguments that benchmarks start it with. */
 export function browserCommand() {
   const executablePath = ['/usr/bin/chromium', '/usr/bin/google-chrome'].find((path) => existsSync(path));
   if (executablePath === undefined) throw new Error('Chromium is not installed');
@@ -55,16 +61,19 @@ export function browserCommand() {
   return { executablePath, args };
 }
 
-/** Chromium without a window. */
+/** Launches headless Chromium. */
 export const launchBrowser = () => chromium.launch(browserCommand());
 
-/** Resident memory of a process. @param {number} pid */
+/**
+ * Returns the resident memory of a process in bytes.
+ * @param {number} pid
+ */
 export function residentBytes(pid) {
   const match = /VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'));
   return match === null ? 0 : Number(match[1]) * 1024;
 }
 
-/** Resident memory of the renderer processes of this browser: the largest one. */
+/** Returns the resident memory, in bytes, of the largest renderer process that this benchmark started. */
 export function largestRendererBytes() {
   return Math.max(
     0,

@@ -1,4 +1,7 @@
-/** Three servers as one ensemble, of either kind, from the same configuration: that of the launcher of local ensembles. */
+/**
+ * Starts an ensemble of three Apache or three Zooscope servers. Both kinds use the same configuration as local
+ * ensembles.
+ */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort, host, sleep, workDirectory } from '../../scripts/golden/launch.mjs';
@@ -12,7 +15,11 @@ const POLL_MS = 5;
 /** @typedef {typeof import('./bench-servers.mjs').kinds[number]} Kind */
 /** @typedef {Awaited<ReturnType<typeof startBenchEnsemble>>} BenchEnsemble */
 
-/** @param {string} directory @param {readonly number[]} ports of clients @param {(index: number) => string[]} settings */
+/**
+ * @param {string} directory
+ * @param {readonly number[]} ports The client ports.
+ * @param {(index: number) => string[]} settings
+ */
 async function writeFiles(directory, ports, settings) {
   const lines = [];
   for (const id of IDS) lines.push(`server.${id}=${host}:${await freePort()}:${await freePort()}`);
@@ -44,11 +51,11 @@ async function writeFiles(directory, ports, settings) {
 }
 
 /**
- * Three servers started at one moment on empty directories.
+ * Starts three servers simultaneously on empty data directories.
  * @param {Kind} kind
- * @param {string} name of their directory
- * @param {readonly string[]} [nodeOptions] for ours
- * @param {(index: number) => string[]} [settings] more lines for a server's zoo.cfg
+ * @param {string} name The name of the ensemble's directory.
+ * @param {readonly string[]} [nodeOptions] Node.js options for Zooscope servers.
+ * @param {(index: number) => string[]} [settings] Returns additional lines for a server's zoo.cfg.
  */
 export async function startBenchEnsemble(kind, name, nodeOptions = [], settings = () => []) {
   const directory = join(workDirectory, name);
@@ -62,7 +69,7 @@ export async function startBenchEnsemble(kind, name, nodeOptions = [], settings 
   const members = homes.map(spawn);
   const modes = () => Promise.all(ports.map(modeOf));
 
-  /** @template T @param {() => Promise<T | null>} look @returns {Promise<T>} */
+  /** @template T @param {() => Promise<T | null>} poll @returns {Promise<T>} */
   const until = async (look) => {
     const deadline = performance.now() + WITHIN_MS;
     for (;;) {
@@ -83,7 +90,10 @@ export async function startBenchEnsemble(kind, name, nodeOptions = [], settings 
     firstWriteMs,
     members,
     modes,
-    /** Starts a member that was stopped. @param {number} index */
+    /**
+     * Restarts a stopped server and waits until all servers serve requests.
+     * @param {number} index
+     */
     async startAgain(index) {
       members[index] = spawn(/** @type {string} */ (homes[index]));
       await allServe();
@@ -92,8 +102,9 @@ export async function startBenchEnsemble(kind, name, nodeOptions = [], settings 
     cpuMicros: () => members.reduce((sum, member) => sum + member.cpuMicros(), 0),
 
     /**
-     * Kills the leader under three clients, one at each server, and starts it again.
-     * @returns {Promise<{ leaders: number, followers: number }>} how long the leader's client went without a write, and the slowest of the others, ms
+     * Kills the leader while three clients write, one on each server, and then restarts the killed server.
+     * @returns {Promise<{ leaders: number, followers: number }>} The write downtime in milliseconds of the leader's
+     *   client, and the longest downtime among the followers' clients.
      */
     async killLeader() {
       const clients = IDS.map((_id, index) => new SteadyWriter(ports, index));

@@ -1,4 +1,7 @@
-/** Both servers for the bench, each started as its users start it: Apache's with zkServer.sh's heap, ours by node. */
+/**
+ * Starts the benchmarked servers as their users do: Apache's server with the heap size of zkServer.sh, and Zooscope's
+ * with node.
+ */
 import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -7,9 +10,9 @@ import { fileURLToPath } from 'node:url';
 import { classpath, freePort, host, sleep, spawnTied, workDirectory } from '../../scripts/golden/launch.mjs';
 import { cpuMicros } from './measured-run.mjs';
 
-/** The build's server; ZOOSCOPE_SERVER names another. */
+/** The entry point of the built server. The environment variable ZOOSCOPE_SERVER overrides it. */
 const ENTRY = process.env['ZOOSCOPE_SERVER'] ?? fileURLToPath(new URL('../../out/main/server.js', import.meta.url));
-/** zkServer.sh's default heap. */
+/** The default heap size of zkServer.sh. */
 const APACHE_OPTIONS = ['-Xmx1000m'];
 const ANSWER_MS = 250;
 
@@ -27,14 +30,17 @@ function commandLine(kind, configFile, nodeOptions) {
   return [process.execPath, [...nodeOptions, ENTRY, configFile]];
 }
 
-/** The log of what was started in a directory. @param {string} home */
+/**
+ * Returns the log of the server that was started in the directory `home`.
+ * @param {string} home
+ */
 export const logOf = (home) => readFileSync(join(home, 'server.log'), 'utf8');
 
 /**
- * Starts a server in a directory that has its zoo.cfg, and does not wait for it.
- * @param {typeof kinds[number]} kind
+ * Starts a server in a directory that contains its zoo.cfg. Does not wait until the server is ready.
+ * @param {typeof SERVER_KINDS[number]} kind
  * @param {string} home
- * @param {readonly string[]} [nodeOptions] for ours
+ * @param {readonly string[]} [nodeOptions] Node.js options for a Zooscope server.
  */
 export function spawnBenchServer(kind, home, nodeOptions = []) {
   const log = openSync(join(home, 'server.log'), 'a');
@@ -43,11 +49,14 @@ export function spawnBenchServer(kind, home, nodeOptions = []) {
   closeSync(log);
   return {
     pid: child.pid ?? 0,
-    /** Resident memory now, in bytes. */
+    /** Returns the current resident memory in bytes. */
     memory() {
       return Number(/VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))?.[1] ?? 0) * 1024;
     },
-    /** Processor time used so far by all its threads, in µs: what other programs do at the same time is not in it. */
+    /**
+     * Returns the CPU time that all threads of the server have used so far, in µs. Other programs do not affect this
+     * value.
+     */
     cpuMicros: () => cpuMicros(child.pid ?? 0),
     /** @param {NodeJS.Signals} [signal] */
     async stop(signal = 'SIGKILL') {
@@ -60,8 +69,8 @@ export function spawnBenchServer(kind, home, nodeOptions = []) {
 }
 
 /**
- * What a server says it is: leader, follower, standalone; null while it does not serve.
- * Apache's server sometimes never answers a connection that it took while it was starting: then another one is made.
+ * Returns the mode that the server reports (leader, follower or standalone), or null if it is not serving. The query
+ * has a timeout, because Apache's server sometimes never answers a connection that it accepted during startup.
  * @param {number} port
  * @returns {Promise<string | null>}
  */
@@ -78,10 +87,10 @@ export function modeOf(port) {
 }
 
 /**
- * Starts a server on an empty directory.
- * @param {typeof kinds[number]} kind
- * @param {string} name of its directory
- * @param {readonly string[]} [nodeOptions] for ours
+ * Starts a server on an empty data directory.
+ * @param {typeof SERVER_KINDS[number]} kind
+ * @param {string} name The name of the server's directory.
+ * @param {readonly string[]} [nodeOptions] Node.js options for a Zooscope server.
  */
 export async function startBenchServer(kind, name, nodeOptions = []) {
   const home = join(workDirectory, name);
@@ -105,9 +114,9 @@ export async function startBenchServer(kind, name, nodeOptions = []) {
 }
 
 /**
- * Starts a server on what its directory holds, and waits for its first answer.
- * @param {{ kind: typeof kinds[number], home: string, port: number }} stopped
- * @param {readonly string[]} [nodeOptions] for ours
+ * Starts a server on the existing contents of its directory, and waits for its first reply.
+ * @param {{ kind: typeof SERVER_KINDS[number], home: string, port: number }} stopped
+ * @param {readonly string[]} [nodeOptions] Node.js options for a Zooscope server.
  */
 export async function restartBenchServer({ kind, home, port }, nodeOptions = []) {
   const beganMs = performance.now();

@@ -1,10 +1,10 @@
-/** A TCP proxy that holds every chunk back for a fixed time in each direction. */
+/** A TCP proxy that delays every chunk by a fixed time in each direction. */
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 
 /**
- * @param {number} upstreamPort on loopback
- * @param {number} oneWayMs half of the round trip that is added
+ * @param {number} upstreamPort A port on the loopback interface.
+ * @param {number} oneWayMs The delay in each direction, which is half of the added round-trip time.
  */
 export async function startDelayProxy(upstreamPort, oneWayMs) {
   /** @type {Set<import('node:net').Socket>} */

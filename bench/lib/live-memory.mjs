@@ -1,4 +1,4 @@
-/** What a server holds once everything that nobody needs any more was collected: by each runtime's own means. */
+/** Measures the live memory of a server after a full garbage collection, with the tools of its runtime. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import WebSocket from 'ws';
@@ -6,7 +6,10 @@ import { host } from '../../scripts/golden/launch.mjs';
 
 const run = promisify(execFile);
 
-/** Bytes of live objects of a Java process. @param {number} pid */
+/**
+ * Returns the size in bytes of the live objects of a Java process.
+ * @param {number} pid
+ */
 export async function javaLiveBytes(pid) {
   await run('jcmd', [String(pid), 'GC.run']);
   const { stdout } = await run('jstat', ['-gc', String(pid)]);
@@ -18,7 +21,10 @@ export async function javaLiveBytes(pid) {
   return usedKib.reduce((sum, kib) => sum + kib, 0) * 1024;
 }
 
-/** Bytes of live objects and buffers of a Node process started with `--inspect`. @param {number} port its inspector's */
+/**
+ * Returns the size in bytes of the live objects and buffers of a Node process that was started with `--inspect`.
+ * @param {number} port The port of the inspector.
+ */
 export async function nodeLiveBytes(port) {
   const [target] = /** @type {{ webSocketDebuggerUrl: string }[]} */ (
     await (await fetch(`http://${host}:${port}/json/list`)).json()

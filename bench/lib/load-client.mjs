@@ -1,6 +1,6 @@
 /**
- * The neutral client of the server bench: hand-made frames on bare sockets, so that neither server's own client
- * library is in the picture. A process of its own. In: one JSON argument. Out: one JSON line.
+ * The load generator of the server benchmarks. It writes raw frames to plain sockets, so that neither server's client
+ * library affects the results. It runs as a separate process, takes one JSON argument and prints one JSON line.
  */
 import { connect } from 'node:net';
 import { once } from 'node:events';
@@ -10,22 +10,26 @@ import { LOADS, PARENT } from './loads.mjs';
 /**
  * @typedef {object} Load
  * @property {string} host
- * @property {readonly number[]} ports  the connections are spread over them
- * @property {string} kind  of loads.mjs
+ * @property {readonly number[]} ports The connections are spread over these ports.
+ * @property {string} kind A key of LOAD_KINDS.
  * @property {number} connections
- * @property {number} inFlight  for each connection
- * @property {number} nodes  how many nodes there are to read and set; with nodes of their own: how many requests in all
+ * @property {number} inFlight The number of outstanding requests per connection.
+ * @property {number} nodes The number of znodes to read and set. If each request has its own znode, this is the total
+ *   number of requests.
  * @property {number} dataBytes
- * @property {number} seconds  0: until `nodes` are done
+ * @property {number} seconds The duration of the run. 0 means that the run ends after `nodes` requests.
  * @property {string} prefix
- * @property {boolean} [linger]  stay connected until standard input closes
+ * @property {boolean} [linger] Whether to stay connected until standard input closes.
  */
 
 /** @type {Load} */
 const load = JSON.parse(process.argv[2] ?? '{}');
 const data = Buffer.alloc(load.dataBytes, 'd');
 const kind = /** @type {import('./loads.mjs').LoadKind} */ (LOADS[load.kind]);
-/** Made once, so that the client is not what limits the load. @type {Buffer[]} */
+/**
+ * The frames are cached, so that the client does not become the bottleneck.
+ * @type {Buffer[]}
+ */
 const framesByNode = [];
 
 let started = 0;
@@ -36,13 +40,16 @@ let ending = false;
 /** @type {number[]} */
 const latencies = [];
 
-/** A request with room for its xid. @param {string} name */
+/**
+ * Builds a request frame with a placeholder for the xid.
+ * @param {string} name
+ */
 function frameFor(name) {
   const [type, body] = kind.request(`${PARENT}/${name}`, data);
   return Buffer.concat([int(body.length + 8), int(0), int(type), body]);
 }
 
-/** @param {number} n the number of the request in the whole run */
+/** @param {number} n The index of the request within the whole run. */
 const request = (n) =>
   kind.ownNodes === true
     ? frameFor(`${load.prefix}${n}`)
@@ -54,7 +61,10 @@ class Connection {
   #held = Buffer.alloc(0);
   #welcomed = false;
   #xid = 0;
-  /** When each was sent, oldest first, from `#first` on. @type {number[]} */
+  /**
+   * The send time of each request, oldest first. The outstanding requests start at index `#first`.
+   * @type {number[]}
+   */
   #sent = [];
   #first = 0;
 
@@ -63,7 +73,7 @@ class Connection {
     this.#socket = connect({ host: load.host, port, noDelay: true });
   }
 
-  /** @param {() => void} onIdle  nothing is in flight any more */
+  /** @param {() => void} onIdle Called when no request is outstanding any more. */
   async open(onIdle) {
     this.onIdle = onIdle;
     this.#socket.on('error', (error) => {
@@ -145,7 +155,7 @@ await Promise.all(
   ),
 );
 for (const connection of connections) connection.begin();
-// The first moments belong to connecting and filling the pipe.
+// Exclude the first 200 ms from the measurement, while the clients connect and the request pipeline fills.
 if (load.seconds > 0) await new Promise((resolve) => setTimeout(resolve, 200));
 measuring = true;
 const beganMs = performance.now();

@@ -1,4 +1,4 @@
-/** One run of the neutral client against servers, and what it cost them. */
+/** Runs the load generator once against a set of servers, and measures their CPU time. */
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { host, spawnTied } from '../../scripts/golden/launch.mjs';
@@ -9,7 +9,7 @@ import { PARENT, WIDE, WIDE_NAMES } from './loads.mjs';
 const CLIENT = fileURLToPath(new URL('load-client.mjs', import.meta.url));
 const IN_FLIGHT = 8;
 const DATA_BYTES = 100;
-/** Reads and sets go over so many. */
+/** The number of znodes that reads and writes are spread over. */
 const NODES = 1000;
 let runs = 0;
 
@@ -20,10 +20,11 @@ let runs = 0;
  */
 
 /**
- * Puts a load on servers; each connection keeps 8 requests in flight, values are 100 bytes.
+ * Puts the servers under load. By default, each connection keeps 8 requests in flight and values are 100 bytes.
  * @param {Target} target
- * @param {Partial<import('./load-client.mjs').Load>} what
- * @returns what the client saw, the processor time of the servers for each request in µs, and a way to end a client that lingers
+ * @param {Partial<import('./load-client.mjs').Load>} overrides
+ * @returns The client's measurements, the servers' CPU time per request in µs, and a function that ends a lingering
+ *   client.
  */
 export async function runLoad(target, what) {
   const load = {
@@ -60,7 +61,10 @@ export async function runLoad(target, what) {
   };
 }
 
-/** The nodes that loads read and set, and the parent of those that they create. @param {Target} target */
+/**
+ * Creates the znodes that the loads read and set, and the parent of the znodes that the loads create.
+ * @param {Target} target
+ */
 export async function plantNodes({ ports: [port = 0] }, dataBytes = DATA_BYTES) {
   const session = await PipelinedSession.open(host, port);
   const names = (/** @type {string} */ start, /** @type {number} */ length) =>

@@ -1,4 +1,4 @@
-/** What the neutral client can ask of a server, again and again. */
+/** The kinds of request that the load generator can send repeatedly. */
 import {
   createBody,
   multiBody,
@@ -12,7 +12,7 @@ import {
 } from '../../scripts/golden/raw.mjs';
 
 export const PARENT = '/bench';
-/** It has as many children as `WIDE_NAMES` says. */
+/** The path of a znode that has `WIDE_NODE_CHILD_COUNT` children. */
 export const WIDE = '/wide';
 export const WIDE_NAMES = 100;
 const NO_NODE = -101;
@@ -21,8 +21,9 @@ const NODE_EXISTS = -110;
 /**
  * @typedef {object} LoadKind
  * @property {(path: string, data: Buffer) => [type: number, body: Buffer]} request
- * @property {boolean} [ownNodes]  each request has a node of its own; the others go round the planted ones
- * @property {number} [answer]  the error code that is expected; 0 unless given
+ * @property {boolean} [ownNodes] Whether each request uses its own znode. Otherwise the requests cycle through the
+ *   prepared znodes.
+ * @property {number} [answer] The expected error code. The default is 0.
  */
 
 /** @type {Readonly<Record<string, LoadKind>>} */

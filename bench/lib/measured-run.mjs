@@ -1,13 +1,16 @@
-/** A program run to its end, with its time, its processor time and its peak memory. */
+/** Runs a program to completion and measures its wall time, CPU time and peak memory. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { spawnTied } from '../../scripts/golden/launch.mjs';
 
 const LOOK_MS = 20;
-/** USER_HZ is 100 on every Linux. */
+/** USER_HZ is 100 on all Linux systems. */
 const MICROS_PER_TICK = 10_000;
 
-/** The most memory that a process ever had resident. @param {number} pid */
+/**
+ * Returns the peak resident memory of a process in bytes.
+ * @param {number} pid
+ */
 function peakBytes(pid) {
   try {
     return Number(/VmHWM:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) * 1024;
@@ -16,7 +19,10 @@ function peakBytes(pid) {
   }
 }
 
-/** The processor time of all its threads so far, in steps of 10 ms; 0 when it is gone. @param {number} pid */
+/**
+ * Returns the CPU time of all threads of a process, with a resolution of 10 ms. Returns 0 if the process has exited.
+ * @param {number} pid
+ */
 export function cpuMicros(pid) {
   try {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
@@ -26,7 +32,12 @@ export function cpuMicros(pid) {
   }
 }
 
-/** @param {string} command @param {readonly string[]} args @returns {Promise<{ ms: number, peak: number, micros: number }>} @throws when it fails */
+/**
+ * @param {string} command
+ * @param {readonly string[]} args
+ * @returns {Promise<{ ms: number, peak: number, micros: number }>}
+ * @throws Error if the program exits with a code other than 0.
+ */
 export async function measuredRun(command, args) {
   const beganMs = performance.now();
   const child = spawnTied(command, args, ['ignore', 'ignore', 'pipe']);

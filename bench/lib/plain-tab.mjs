@@ -1,6 +1,6 @@
 /**
- * Chromium with one tab that nobody listens to. Playwright has the page copy every message of a WebSocket to it, as
- * Base64, which would be in the figures.
+ * Runs Chromium with one tab and without Playwright. Playwright makes the page send it a Base64 copy of every WebSocket
+ * message, which would distort the measurements.
  */
 import { spawn } from 'node:child_process';
 import { EventEmitter, once } from 'node:events';
@@ -9,7 +9,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { browserCommand } from './app.mjs';
 
-/** Calls of the DevTools protocol, over the pipes of a browser. @param {import('node:child_process').ChildProcess} browser */
+/**
+ * Returns a function that sends DevTools protocol calls over the pipes of a browser process.
+ * @param {import('node:child_process').ChildProcess} browser
+ */
 function devTools(browser) {
   const [toBrowser, fromBrowser] = /** @type {import('node:stream').Duplex[]} */ (browser.stdio.slice(3));
   const answers = new EventEmitter();
@@ -29,7 +32,7 @@ function devTools(browser) {
   };
 }
 
-/** Launches it, without a window and with a new profile. It can reach this machine alone. */
+/** Launches headless Chromium with a new profile. The browser can reach only the local machine. */
 export async function launchPlainTab() {
   const { executablePath, args } = browserCommand();
   const profile = mkdtempSync(join(tmpdir(), 'zooscope-bench-'));

@@ -1,6 +1,6 @@
 /**
- * Fills a server with one wide node, in multis of a thousand creates over one raw connection, so that the bench does
- * not depend on the client that it measures.
+ * Creates a znode with very many children on a server. It sends multis of 1,000 creates over a raw connection, so that
+ * the setup does not depend on the client that is being measured.
  */
 import { once } from 'node:events';
 import { connect } from 'node:net';
@@ -13,9 +13,9 @@ const CLOSE_SESSION = -11;
 const BATCH = 1000;
 
 /**
- * @param {number} port of a server on loopback
- * @param {string} parent created here
- * @param {number} children named child-00000000 and so on
+ * @param {number} port The port of a server on the loopback interface.
+ * @param {string} parent The path of the znode to create.
+ * @param {number} children The number of children, which are named child-00000000, child-00000001 and so on.
  */
 export async function makeWideNode(port, parent, children) {
   const socket = connect({ host: '127.0.0.1', port, noDelay: true });
@@ -43,8 +43,10 @@ export async function makeWideNode(port, parent, children) {
 }
 
 /**
- * What a bare socket needs for a listing: from the request to the last byte of its answer, of which nothing is read.
- * @param {number} port @param {string} path @returns {Promise<number>} ms
+ * Measures how long a plain socket needs to list the children of a znode, from the request to the last byte of the
+ * reply. The reply is not parsed.
+ * @param {number} port @param {string} path
+ * @returns {Promise<number>} The time in milliseconds.
  */
 export async function bareListingMs(port, path) {
   const socket = connect({ host: '127.0.0.1', port, noDelay: true });

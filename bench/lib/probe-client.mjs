@@ -1,4 +1,4 @@
-/** Another client of the server: one read and one write at a time, ten times a second each, and how long each took. */
+/** Measures the latency that another client of the server sees. It repeats one read, one write and a short pause. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { createBody, op, pathWatch, setDataBody } from '../../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../../scripts/lib/pipelined-session.mjs';
@@ -33,7 +33,7 @@ export async function startProbe(host, port) {
     }
   })();
   return {
-    /** What was measured since the last call: medians and 99th percentiles, ms. */
+    /** Returns the median and p99 latencies in milliseconds since the last call. */
     take() {
       const { read, write } = times;
       times = { read: [], write: [] };

@@ -1,13 +1,19 @@
-/** The processes that this one has started, and theirs, as Linux tells of them. */
+/** Lists the descendants of this process by reading Linux's /proc. */
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** USER_HZ is 100 on every Linux. */
+/** USER_HZ is 100 on all Linux systems. */
 const TICK_MS = 10;
 
-/** Of other programs: they are not read again. @type {Set<number>} */
+/**
+ * The ids of processes that are not descendants. They are skipped in later scans.
+ * @type {Set<number>}
+ */
 const strangers = new Set();
 
-/** @returns {{ pid: number, command: string, cpuMs: number }[]} each with the processor time that it has had */
+/**
+ * @returns {{ pid: number, command: string, cpuMs: number }[]} The descendant processes, each with the CPU time it has
+ *   used so far.
+ */
 export function descendants() {
   const own = new Set([process.pid]);
   const found = [];
@@ -31,7 +37,7 @@ export function descendants() {
         });
       } else strangers.add(pid);
     } catch {
-      // The process ended while we looked.
+      // The process exited during the scan.
     }
   }
   return found;

@@ -1,6 +1,6 @@
 /**
- * A neutral client that writes one value after the other, and keeps its session when its server is gone: it tries all
- * servers in turn, every few milliseconds, so that it is never what one waits for.
+ * A raw-socket client that writes continuously and keeps its session when its server goes down. It tries the next
+ * server every few milliseconds, so that its own reconnect delay does not add to the measured downtime.
  */
 import { once } from 'node:events';
 import { connect } from 'node:net';
@@ -10,7 +10,7 @@ import { connectPayload, int, op, setDataBody } from '../../scripts/golden/raw.m
 
 const PAUSE_MS = 2;
 const TRY_EVERY_MS = 5;
-/** Apache's server sometimes never answers a connection that it took while it was starting. */
+/** Apache's server sometimes never answers a connection that it accepted during startup. */
 const WELCOME_WITHIN_MS = 250;
 const ANSWER_WITHIN_MS = 1_000;
 const WRITE = Buffer.concat([int(1), int(op.setData), setDataBody('/', 'x')]);
@@ -25,17 +25,27 @@ export class SteadyWriter {
   /** @type {{ after: number, resolve: (ms: number) => void }[]} */
   #waiting = [];
   #running;
-  /** Where its session is; null while it has no connection. @type {number | null} */
+  /**
+   * The port of the server that the client is connected to, or null while it is disconnected.
+   * @type {number | null}
+   */
   port = null;
 
-  /** @param {readonly number[]} ports all servers @param {number} first the index of the one that it begins with */
+  /**
+   * @param {readonly number[]} ports The client ports of all servers.
+   * @param {number} first The index of the server to connect to first.
+   */
   constructor(ports, first) {
     this.#ports = ports;
     this.#at = first;
     this.#running = this.#run();
   }
 
-  /** When a write was acknowledged that was asked for at or after this moment (performance.now). @param {number} after @returns {Promise<number>} */
+  /**
+   * Waits for the first write that is sent at or after the time `after`, and returns the time of its acknowledgement.
+   * Both times are `performance.now()` values.
+   * @param {number} after @returns {Promise<number>}
+   */
   written(after) {
     return new Promise((resolve) => this.#waiting.push({ after, resolve }));
   }
@@ -54,7 +64,10 @@ export class SteadyWriter {
     }
   }
 
-  /** Until the connection ends. @param {number} port */
+  /**
+   * Connects to one server and writes until the connection closes.
+   * @param {number} port
+   */
   async #session(port) {
     const socket = connect({ host, port, noDelay: true });
     const closed = once(socket, 'close').then(

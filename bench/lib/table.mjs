@@ -1,4 +1,4 @@
-/** Figures as people read them. */
+/** Summarizes benchmark results and prints them as tables. */
 
 /** @param {readonly number[]} values */
 export const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? NaN;
@@ -6,7 +6,10 @@ export const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(v
 /** @param {number | undefined} ours @param {number | undefined} apache */
 export const ratio = (ours, apache) => ((ours ?? NaN) / (apache ?? NaN)).toFixed(2);
 
-/** Columns under their heads. @param {readonly (readonly string[])[]} rows */
+/**
+ * Prints the rows with aligned columns. The first row is the header.
+ * @param {readonly (readonly string[])[]} rows
+ */
 export function printTable(rows) {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => (row[column] ?? '').length)));
   for (const row of rows)

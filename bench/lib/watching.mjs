@@ -1,11 +1,11 @@
-/** `zooscope watch` and the client of the build, for the benches of monitoring. */
+/** Starts `zooscope watch` and the built client for the health monitoring benchmarks. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { cleanUp, host, spawnTied } from '../../scripts/golden/launch.mjs';
 
-// However a bench ends, what it started ends with it.
+// Stop the child processes however the benchmark exits.
 process.on('exit', cleanUp);
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 

@@ -1,4 +1,7 @@
-/** Writes a large data directory in the format before 3.6: logs of setData over many nodes, with a snapshot at each end of them. */
+/**
+ * Writes a large data directory in the format used before ZooKeeper 3.6. The transaction logs contain setData
+ * transactions on many znodes, with one snapshot at their start and one near their end.
+ */
 import { closeSync, mkdirSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -6,7 +9,7 @@ const VALUE_BYTES = 300;
 const TXNS_PER_LOG = 100_000;
 const PER_FOLDER = 1_000;
 const BEGIN_MS = Date.UTC(2026, 0, 1);
-/** A prime, so that transactions go round all nodes. */
+/** The stride is a prime number, so that the transactions cycle through all znodes. */
 const STRIDE = 7_919;
 
 /** @param {number} node */
@@ -62,7 +65,10 @@ function writeSnapshot(folder, zxid, mzxids, versions) {
   closeSync(file);
 }
 
-/** @param {string} folder @param {number} nodes @param {number} logBytes @returns {number} the last zxid */
+/**
+ * @param {string} folder @param {number} nodes @param {number} logBytes
+ * @returns {number} The last zxid.
+ */
 export function writeDataDir(folder, nodes, logBytes) {
   mkdirSync(folder, { recursive: true });
   const mzxids = new Uint32Array(nodes).fill(1);

@@ -1,4 +1,4 @@
-/** The ports of the AdminServer and of the metrics. What cannot be opened is told, and the server serves all the same. */
+/** Opens the HTTP ports of the AdminServer and of the Prometheus metrics. */
 
 import { errorMessage } from '../core/base/thrown.ts';
 import { adminHandler, metricsHandler } from './admin/http/answer.ts';
@@ -7,7 +7,10 @@ import type { AdminControl } from './admin/admin-control.ts';
 import type { AdminSettings, HttpSettings } from './config/admin-settings.ts';
 import type { ServerEnvironment } from './environment.ts';
 
-/** Opens what the configuration asks for. A port in use is logged, as by Apache's server. */
+/**
+ * Opens the configured admin ports. As in Apache's server, a port that cannot be opened is logged and does not stop the
+ * server.
+ */
 export async function openAdminPorts(
   environment: ServerEnvironment,
   settings: AdminSettings,

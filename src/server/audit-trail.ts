@@ -1,6 +1,6 @@
 /**
- * The audit log: who did what, line by line (AuditHelper, ZKAuditProvider, AuditEvent). In: transactions as
- * they are applied, and who asked for them. Out: `key=value` pairs in Apache's order, a tab between two.
+ * Writes the audit log (AuditHelper, ZKAuditProvider, AuditEvent). Each applied transaction is logged with its
+ * requester, as tab-separated `key=value` pairs in Apache's order.
  */
 
 import { formatAcl, type Acl } from '../core/model/acl.ts';
@@ -21,18 +21,18 @@ import type { ApplyResult } from './tree/tree-reader.ts';
 import type { TreeChange } from './tree/changes.ts';
 import type { Transaction, TxnBody } from './txn/transaction.ts';
 
-/** Where lines go. */
+/** The destination of audit log lines. */
 export interface AuditSink {
-  /** @param failed the line tells of something that was refused */
+  /** @param failed Whether the line records a failed operation. */
   write(line: string, failed: boolean): void;
 }
 
 export interface AuditParts {
   readonly sink: AuditSink;
   readonly access: AccessControl;
-  /** The address of the connection with this number; undefined when it is not known any more. */
+  /** Returns the remote address of the connection with this key, or undefined if it is no longer known. */
   readonly addressOf: (connection: number) => string | undefined;
-  /** Who runs the server. */
+  /** The name of the user that runs the server process. */
   readonly serverUser: string;
 }
 
@@ -48,10 +48,10 @@ interface Event {
   readonly acl?: string;
 }
 
-/** What a line says of one request. Null: such requests are not audited. */
+/** The details of a request that appear in its audit log line. */
 interface Deed {
   readonly operation: string;
-  /** As it was asked for; null where the request names none. */
+  /** The path in the request, or null if the request has none. */
   readonly path: string | null;
   readonly mode?: string | undefined;
   readonly acl?: string;
@@ -74,7 +74,11 @@ export class AuditTrail {
     this.#parts = parts;
   }
 
-  /** A transaction was applied. @param request who waits for it here; null when nobody does */
+  /**
+   * Logs a transaction that has been applied.
+   *
+   * @param request The request that is waiting for it on this server, or null if there is none.
+   */
   applied(
     { header, body }: Transaction,
     request: Request | null,
@@ -87,7 +91,7 @@ export class AuditTrail {
     else this.#one(request, body, result);
   }
 
-  /** The server serves, or could not begin to. */
+  /** Logs that the server has started or has failed to start. */
   started(outcome: 'success' | 'failure' = 'success'): void {
     this.#write({ user: this.#parts.serverUser, operation: 'serverStart' }, outcome);
   }
@@ -117,7 +121,7 @@ export class AuditTrail {
     );
   }
 
-  /** Each part that was done; of one that failed only that it did. */
+  /** Logs each operation of a successful multi. A failed multi is logged as a single failure. */
   #multi(request: Request, bodies: readonly TxnBody[], results: readonly ApplyResult[]): void {
     const asker = this.#asker(request);
     if (results.some(({ type }) => type === -1)) {
@@ -164,7 +168,7 @@ export class AuditTrail {
   }
 }
 
-/** Parts of a multi whose doing is told. */
+/** Maps the opcodes that are audited inside a multi to their names in the log. */
 const PARTS: ReadonlyMap<number, string> = new Map([
   [Op.create, 'create'],
   [Op.create2, 'create'],
@@ -174,7 +178,10 @@ const PARTS: ReadonlyMap<number, string> = new Map([
   [Op.setData, 'setData'],
 ]);
 
-/** Of a create, delete or setData that cannot be read, what was read is told (ByteBufferRequestRecord keeps it). */
+/**
+ * Returns null for requests that are not audited. For a malformed create, delete or setData, it returns the fields that
+ * could be decoded, as Apache's ByteBufferRequestRecord does.
+ */
 function deedOf(request: Request): Deed | null {
   const deed = ifReadable(() => readDeed(request));
   if (deed !== undefined) return deed;
@@ -223,10 +230,10 @@ function readDeed(request: Request): Deed | null {
   }
 }
 
-/** ZKUtil.aclToString puts nothing between two entries. */
+/** ZKUtil.aclToString joins the entries without a separator. */
 const aclText = (acl: readonly Acl[]): string => acl.map(formatAcl).join('');
 
-/** By the path that was asked for: what a sequence number was put behind is not found. */
+/** The keys are the requested paths, so the final path of a sequential znode has no entry. */
 function modesIn(request: Request): ReadonlyMap<string, string | undefined> {
   return new Map(
     decodeBody(MultiRequest, request).flatMap((op) =>
@@ -237,7 +244,7 @@ function modesIn(request: Request): ReadonlyMap<string, string | undefined> {
 
 const CONTROL = /[\u0000-\u001f\u007f-\u009f\u2028\u2029]/g;
 
-/** Nobody may write lines of their own into the log, as a refused path with a line end in it would. */
+/** Prevents log injection. Without escaping, a rejected path that contains a newline could forge a log line. */
 function oneLine(text: string): string {
   return text.replace(CONTROL, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

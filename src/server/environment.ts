@@ -1,4 +1,4 @@
-/** Everything that a server is given from outside: time, chance, disk, network. */
+/** The dependencies that the host provides to a server: time, randomness, storage and networking. */
 
 import type { Clock } from '../core/base/clock.ts';
 import type { Logger } from '../core/base/logger.ts';
@@ -11,12 +11,16 @@ import type { StreamCodec } from './log/stream-codec.ts';
 import type { Storage } from './log/storage.ts';
 import type { EventSink } from '../core/model/server-events.ts';
 
-/** What the machine says about itself, for the words that show it. */
+/** Information about the host machine, which the admin commands report. */
 export interface HostFacts {
-  /** Key and value, as `envi` lists them. */
+  /** Returns the key-value pairs that `envi` lists. */
   environment(): readonly (readonly [string, string])[];
   openFiles(): { readonly open: number; readonly max: number } | null;
-  /** A time as Java prints a Date. @param wallMs milliseconds since 1970 */
+  /**
+   * Formats a time like Java's `Date.toString`.
+   *
+   * @param wallMs Milliseconds since the Unix epoch.
+   */
   formatDate(wallMs: number): string;
 }
 
@@ -25,22 +29,22 @@ export interface ServerEnvironment {
   readonly random: Random;
   readonly logger: Logger;
   readonly digests: MessageDigests;
-  /** Where the audit log goes, if it is on; the logger unless given. */
+  /** The destination of the audit log, if auditing is enabled. Defaults to the logger. */
   readonly audit?: AuditSink;
-  /** Where its events go, if somebody asked for them. */
+  /** Receives the server's trace events. Omit it to disable tracing. */
   readonly events?: EventSink | undefined;
   readonly listen: Listen;
   readonly listenHttp: ListenHttp;
   readonly host: HostFacts;
-  /** For compressed snapshots. */
+  /** The codec for gzip-compressed snapshots. */
   readonly gzip: StreamCodec;
-  /** Where snapshots are: dataDir's version-2. */
+  /** The snapshot storage, which is the version-2 directory in dataDir. */
   readonly snapshots: Storage;
-  /** Where the log is; the same object unless dataLogDir is set. */
+  /** The transaction log storage. It is the same object as `snapshots` unless dataLogDir is set. */
   readonly logs: Storage;
-  /** The two directories as `conf` shows them. */
+  /** The paths of the snapshot and log directories, as `conf` reports them. */
   readonly snapshotDirectory: string;
   readonly logDirectory: string;
-  /** Runs a function once the input that is already there has been read. */
+  /** Runs a function after the I/O events that are already pending have been processed. */
   readonly defer: (fn: () => void) => void;
 }

@@ -1,6 +1,6 @@
 /**
- * What a server does by the clock: sessions expire at ticks, silent sockets are closed, used containers and old TTL
- * nodes go, old files are purged.
+ * Runs a server's periodic tasks: expiring sessions, closing idle connections, deleting empty containers and expired
+ * TTL znodes, and purging old files.
  */
 
 import type { CancelTimer, Clock } from '../core/base/clock.ts';
@@ -20,21 +20,24 @@ export interface HousekeepingOptions {
   readonly containerDeletesPerMinute: number;
   readonly containers: ContainerRules;
   readonly snapRetainCount: number;
-  /** 0: off */
+  /** The interval between purges of old files, or 0 to disable purging. */
   readonly purgeIntervalMs: number;
 }
 
 export interface HousekeepingParts {
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Where sessions expire and containers are cleared away; null where the leader does that. */
+  /**
+   * The tracker of global sessions. It is null on a learner, because the leader expires sessions and deletes
+   * containers.
+   */
   readonly sessions: Expiring | null;
-  /** Null where every session is a transaction. */
+  /** The tracker of local sessions, or null if local sessions are disabled. */
   readonly localSessions: Expiring | null;
   readonly connections: ClientConnections;
   readonly requests: ClientRequests;
   readonly tree: TreeReader;
-  /** Owners of ephemerals that are no session. */
+  /** Returns the ids that own ephemeral znodes but do not belong to any known session. */
   readonly ownersWithoutSession: () => readonly bigint[];
   readonly stats: ServerStats;
   readonly snapshots: Storage;
@@ -60,7 +63,7 @@ export class Housekeeping {
     const { sessions, localSessions } = this.#parts;
     this.#every('sockets', SOCKET_SWEEP_MS, () => this.#sweepSockets());
     if (sessions !== null) {
-      // Nobody else would ever take their nodes away (ZooKeeperServer.loadData).
+      // Close these sessions, because nothing else would delete their ephemeral znodes (ZooKeeperServer.loadData).
       for (const owner of this.#parts.ownersWithoutSession()) this.#parts.requests.expire(owner);
       this.#armExpiry('expiry', sessions);
       this.#every('containers', containerCheckMs, () => this.#deleteExpiredNodes());
@@ -101,7 +104,7 @@ export class Housekeeping {
     );
   }
 
-  /** Closes sockets on which nothing came for as long as their session may be silent. */
+  /** Closes connections that have been idle for longer than their timeout. */
   #sweepSockets(): void {
     const { clock, connections, stats } = this.#parts;
     const nowMs = clock.monotonicMs();

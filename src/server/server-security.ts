@@ -1,4 +1,4 @@
-/** Builds a server's access control, SASL authentication and audit trail from its settings. */
+/** Builds a server's access control, SASL authentication and audit logger from its settings. */
 
 import { NO_BYTES } from '../core/base/bytes.ts';
 import { AuditTrail, type AuditSink } from './audit-trail.ts';
@@ -14,7 +14,7 @@ import { saslProvider } from './processors/auth/sasl/sasl-provider.ts';
 import { SaslServer } from './processors/auth/sasl/sasl-server.ts';
 import { x509Provider } from './processors/auth/x509/x509-provider.ts';
 
-/** @throws ConfigError when the settings enforce an unknown authentication scheme */
+/** @throws ConfigError if the settings enforce an unknown authentication scheme. */
 export function createAccessControl(
   environment: ServerEnvironment,
   settings: Settings,
@@ -36,9 +36,9 @@ export function createAccessControl(
 }
 
 /**
- * @param jaas the text of the JAAS file
- * @returns null when SASL is not configured
- * @throws ConfigError when the JAAS file is invalid or MD5 is unavailable
+ * @param jaas The text of the JAAS file.
+ * @returns The SASL server, or null if SASL is not configured.
+ * @throws ConfigError if the JAAS file is invalid or MD5 is unavailable.
  */
 export function createSaslServer(
   { random, digests }: ServerEnvironment,

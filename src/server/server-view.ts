@@ -1,4 +1,4 @@
-/** A running server as administration sees it. */
+/** Builds the view of a running server that the admin commands use. */
 
 import type { EnsembleView } from './admin/ensemble-view.ts';
 import type { AdminView, ConnectionBucket, ConnectionView, DirectorySizes } from './admin/admin-view.ts';
@@ -31,13 +31,13 @@ export interface ViewParts {
   readonly tls?: { readonly port: () => number; readonly handshakes: () => number };
   readonly dropChance: () => number;
   readonly configText: string;
-  /** Absent for a server standing alone. */
+  /** Absent on a standalone server. */
   readonly ensemble?: () => EnsembleView;
 }
 
-/** CLIENT_REQUEST + SERVER_PACKET + SESSION + WARNING: what Apache's servers trace unless told otherwise. */
+/** Apache's default trace mask: CLIENT_REQUEST + SERVER_PACKET + SESSION + WARNING. */
 const TRACE_MASK = 306n;
-/** The steps in which silent connections are looked for (NIOServerCnxnFactory). */
+/** The granularity of the expiry buckets for idle connections (NIOServerCnxnFactory). */
 const CONNECTION_STEP_MS = 10_000;
 
 export function serverView(parts: ViewParts): AdminView {
@@ -119,7 +119,7 @@ async function lastSnapshot(storage: Storage): Promise<{ zxid: bigint; wallMs: n
 
 async function bytesIn(storage: Storage): Promise<number> {
   let bytes = 0;
-  // A file may go between the listing and the question.
+  // A file may be deleted between listing the directory and reading its size.
   for (const name of await storage.list()) bytes += await storage.size(name).catch(() => 0);
   return bytes;
 }

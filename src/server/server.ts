@@ -1,6 +1,4 @@
-/**
- * One ZooKeeper server standing alone: the state is brought back from the disk, and served in the one role there is.
- */
+/** A standalone ZooKeeper server. It recovers its state from disk and then serves clients without a quorum. */
 
 import type { AdminControl } from './admin/admin-control.ts';
 import type { AdminView } from './admin/admin-view.ts';
@@ -25,22 +23,22 @@ import { ZooKeeperServer, type ZooKeeperServerParts } from './zookeeper-server.t
 import { StandaloneRole } from './roles/standalone-role.ts';
 import { ZkDatabase } from './tree/zk-database.ts';
 
-/** A standalone server counts its sessions as server 1 does. */
+/** A standalone server generates session ids as if it were server 1. */
 const SERVER_ID = 1;
-/** So many replayed transactions are worth a snapshot, which spares the next start. */
+/** If startup replays more transactions than this, the server takes a snapshot to speed up the next start. */
 const REPLAYED_WORTH_SNAPSHOT = 10_000;
 
 export interface StandaloneServerOptions {
   readonly config: ZooCfg;
-  /** Told when the server cannot go on: the disk failed. Nothing is acknowledged any more. */
+  /** Called when the server cannot continue because the disk has failed. It acknowledges nothing after that. */
   readonly onFailure: (error: unknown) => void;
-  /** The text of the file that java.security.auth.login.config names. */
+  /** The text of the JAAS file that java.security.auth.login.config points to. */
   readonly jaas?: string | null;
-  /** The text of zoo.cfg, for administration to show. */
+  /** The text of zoo.cfg, which the admin commands display. */
   readonly configText?: string;
 }
 
-/** What stands on one state, and goes with it. */
+/** The components that are tied to one database and are replaced with it by a restore. */
 interface Standing {
   readonly database: ZkDatabase;
   readonly serving: ZooKeeperServer;
@@ -76,7 +74,7 @@ export class StandaloneServer {
     this.#standing = this.#stand(database);
   }
 
-  /** Everything that stands on one state. */
+  /** Creates the components that serve the given database. */
   #stand(database: ZkDatabase): Standing {
     const { jaas = null, configText = '', onFailure } = this.#options;
     const environment = this.#environment;
@@ -117,11 +115,11 @@ export class StandaloneServer {
   }
 
   /**
-   * Brings a server up; it serves when this resolves.
+   * Starts a server, which is serving clients when the promise resolves.
    *
-   * @throws ConfigError for a property that is wrong or not supported
-   * @throws StorageError when the data directory is damaged
-   * @throws UsageError when the address cannot be listened on
+   * @throws ConfigError if a property is invalid or unsupported.
+   * @throws StorageError if the data directory is corrupt.
+   * @throws UsageError if the address cannot be bound.
    */
   static async start(environment: ServerEnvironment, options: StandaloneServerOptions): Promise<StandaloneServer> {
     const config = readServerConfig(options.config, environment.logger);
@@ -143,12 +141,15 @@ export class StandaloneServer {
     return server;
   }
 
-  /** The port it listens on, which the system chose when the configuration says 0; -1 when it has only one for TLS. */
+  /**
+   * The plaintext client port, or -1 if there is only a TLS port. If the configured port is 0, this is the port that
+   * the system chose.
+   */
   get port(): number {
     return this.#ports?.port ?? this.#config.clientPort;
   }
 
-  /** The port for TLS; -1 when there is none. */
+  /** The TLS client port, or -1 if there is none. */
   get securePort(): number {
     return this.#ports?.securePort ?? -1;
   }
@@ -157,16 +158,19 @@ export class StandaloneServer {
     return this.#ports?.host ?? '';
   }
 
-  /** What administration may see. */
+  /** The view of this server for admin commands. */
   get view(): AdminView {
     return this.#standing.serving.view;
   }
 
-  /** Takes no more, finishes what it has begun, and closes log and connections. Sessions stay for the next start. */
+  /**
+   * Stops accepting requests, finishes those in progress, and closes the log and the connections. Sessions survive
+   * until the next start.
+   */
   async stop(): Promise<void> {
     if (this.#stopping) return;
     this.#stopping = true;
-    // First of all, lest a snapshot that somebody sends slowly keep the server from stopping.
+    // Close the HTTP ports first, so that a slow snapshot upload cannot delay the shutdown.
     const httpClosed = Promise.all(this.#http.map((port) => port.close()));
     await this.#restoring?.catch(() => undefined);
     const { serving, syncProcessor } = this.#standing;
@@ -179,7 +183,7 @@ export class StandaloneServer {
   }
 
   async #open(recovered: Recovered<ZkDatabase>): Promise<void> {
-    // Apache's server refuses a directory that has logs and no snapshot, so the first one comes before the first log.
+    // Write a snapshot before the first log, because Apache's server rejects a directory that has logs but no snapshot.
     if (recovered.fresh) await this.#standing.syncProcessor.firstSnapshot();
     const { listen, clock, logger } = this.#environment;
     this.#ports = await ClientPorts.open(this.#config, this.#config.clientPorts, {
@@ -220,7 +224,10 @@ export class StandaloneServer {
     };
   }
 
-  /** The order matters: read whole, stop, make durable, serve. Cut off anywhere, the disk has the one state or the other. */
+  /**
+   * Reads the whole snapshot, stops serving, persists the new state and then resumes. With this order, a crash at any
+   * point leaves either the old or the new state on disk.
+   */
   async #restore(snapshot: AsyncIterable<Uint8Array>, database: ZkDatabase): Promise<bigint> {
     const { clock, logger } = this.#environment;
     const startedMs = clock.monotonicMs();
@@ -236,7 +243,8 @@ export class StandaloneServer {
     await before.syncProcessor.close();
     before.serving.closeAll();
     const zxid = before.database.tree.lastZxid + 1n;
-    // Never back: no client may see less than it has seen, and a gap in the log tells that what was before is not its beginning.
+    // The zxid must never decrease for clients. The gap in the log also shows that the older transactions do not lead
+    // to this state.
     if (database.tree.lastZxid < zxid) database.tree.lastZxid = zxid;
     const after = this.#stand(database);
     try {
@@ -254,7 +262,7 @@ export class StandaloneServer {
   }
 }
 
-/** Makes databases with nothing in them. */
+/** Returns a function that creates empty databases. */
 function emptyDatabases(
   { extendedTypes, digestEnabled }: Settings,
   random: ServerEnvironment['random'],
@@ -263,7 +271,7 @@ function emptyDatabases(
   return () => new ZkDatabase({ extendedTypes, digestEnabled, hashSeed });
 }
 
-/** A tracker of every session that the state has, each with its whole timeout before it. */
+/** Creates a tracker for all sessions in the database. Each session starts with its full timeout. */
 function sessionsOf({ clock }: ServerEnvironment, { tickMs }: ZooCfg, database: ZkDatabase): SessionTracker {
   const nowMs = clock.monotonicMs();
   const sessions = new SessionTracker(tickMs, firstSessionId(SERVER_ID, clock.wallMs()), nowMs);

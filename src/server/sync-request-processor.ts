@@ -1,7 +1,7 @@
 /**
- * The sync stage (SyncRequestProcessor): transactions go into the log in order, one fsync for all that came while
- * the last one ran; snapshots are taken every so many transactions, beside the running work.
- * Must hold: `onDurable` is told a zxid only when the disk has it.
+ * Writes transactions to the log in order, with one fsync for all that arrived during the previous fsync
+ * (SyncRequestProcessor). It also takes periodic snapshots in the background. `onDurable` reports a zxid only after it
+ * is on disk.
  */
 
 import type { Clock } from '../core/base/clock.ts';
@@ -20,16 +20,16 @@ import type { Transaction } from './txn/transaction.ts';
 
 export interface SyncProcessorOptions {
   readonly snapCount: number;
-  /** A snapshot after so many bytes of log, too; 0: only by count (snapSizeLimitInKb). */
+  /** The number of logged bytes that triggers a snapshot (snapSizeLimitInKb). If it is 0, only snapCount applies. */
   readonly snapshotLogBytes: number;
   readonly compression: Compression;
-  /** Every snapshot ends with the last transaction's zxid (serializeLastProcessedZxid.enabled). */
+  /** Whether snapshots end with the last processed zxid (serializeLastProcessedZxid.enabled). */
   readonly withLastZxid: boolean;
-  /** A sync that takes longer is worth a line (fsync.warningthresholdms). */
+  /** An fsync that takes longer than this is logged as a warning (fsync.warningthresholdms). */
   readonly fsyncWarningMs: number;
 }
 
-/** A snapshot on the disk, and the last transaction that is certainly in it. */
+/** The file name of a snapshot, and the last zxid that it is guaranteed to include. */
 export interface NamedSnapshot {
   readonly name: string;
   readonly zxid: bigint;
@@ -44,17 +44,17 @@ export interface SyncProcessorParts {
   readonly random: Random;
   readonly logger: Logger;
   readonly stats: ServerStats;
-  /** Runs a function once the current turn's input has been read. */
+  /** Runs a function after the I/O events of the current event loop turn have been processed. */
   readonly defer: (fn: () => void) => void;
 }
 
 export interface SyncProcessorEvents {
   onDurable(zxid: bigint): void;
-  /** The disk failed: nothing may be acknowledged any more. */
+  /** Called when the disk fails. No transaction may be acknowledged after that. */
   onFailure(error: unknown): void;
 }
 
-/** The sync stage of a server with these settings. */
+/** Creates a SyncRequestProcessor and its transaction log from the server's settings. */
 export function openSyncProcessor(
   environment: ServerEnvironment,
   settings: Settings,
@@ -104,7 +104,10 @@ export class SyncRequestProcessor {
     this.#snapshotAfterBytes = this.#nextCadence(options.snapshotLogBytes);
   }
 
-  /** Puts a transaction in line; `onDurable` tells when it is on the disk. What comes after `close` never is. */
+  /**
+   * Queues a transaction for the log. `onDurable` reports when it is on disk. Transactions appended after `close` are
+   * ignored.
+   */
   append(txn: Transaction): void {
     if (this.#failed || this.#closed) return;
     const { log } = this.#parts;
@@ -114,7 +117,7 @@ export class SyncRequestProcessor {
     this.#running ??= new Promise((resolve) => this.#parts.defer(() => void this.#flush().finally(resolve)));
   }
 
-  /** Takes a snapshot now, unless one is being written. If it cannot be written, that is logged and counted. */
+  /** Takes a snapshot now, unless one is already being written. A failure is logged and counted, not thrown. */
   takeSnapshot(): Promise<void> {
     this.#snapshot ??= this.#trySnapshot().finally(() => {
       this.#snapshot = null;
@@ -123,11 +126,10 @@ export class SyncRequestProcessor {
   }
 
   /**
-   * A snapshot for a person: not compressed, with the last transaction's zxid at its end, after the one that is being
-   * written by itself, if any.
+   * Takes a snapshot for an administrator, after any snapshot in progress has finished. It is uncompressed and ends
+   * with the last zxid.
    *
-   * @returns its name and the transaction that the name says
-   * @throws StorageError when it cannot be written
+   * @throws StorageError if the snapshot cannot be written.
    */
   async namedSnapshot(): Promise<NamedSnapshot> {
     while (this.#snapshot !== null) await this.#snapshot;
@@ -144,28 +146,28 @@ export class SyncRequestProcessor {
   }
 
   /**
-   * The snapshot that must be there before the first log, for without one no server starts on a log.
+   * Writes the snapshot that must exist before the first log, because a server does not start from logs alone.
    *
-   * @throws StorageError when it cannot be written
+   * @throws StorageError if the snapshot cannot be written.
    */
   async firstSnapshot(): Promise<void> {
     await this.#writeSnapshot(this.#options);
   }
 
-  /** The next transaction begins a new file. */
+  /** Makes the next transaction start a new log file. */
   roll(): void {
     this.#parts.log.roll();
   }
 
-  /** Resolves when everything appended is durable, or the disk has failed. */
+  /** Resolves when all appended transactions are durable, or when the disk has failed. */
   async settled(): Promise<void> {
     while (this.#running !== null) await this.#running;
   }
 
-  /** Waits until everything appended is durable, and closes the log. */
+  /** Waits until all appended transactions are durable, and then closes the log. */
   async close(): Promise<void> {
     while (this.#running !== null || this.#snapshot !== null) await (this.#running ?? this.#snapshot);
-    // Another one may go on in this directory: what a late timer still has must not become a log beside its own.
+    // Ignore late appends, such as those from timers, because another processor may take over this directory.
     this.#closed = true;
     await this.#parts.log.close();
   }
@@ -177,7 +179,7 @@ export class SyncRequestProcessor {
         await done;
         this.#noteSync(this.#parts.clock.monotonicMs() - startedMs);
         this.#durable = upTo;
-        // The disk takes what came meanwhile while this is applied and answered.
+        // Start the next fsync now, so that the disk works while these transactions are applied and answered.
         syncing = this.#beginSync();
         this.#events.onDurable(upTo);
         this.#considerSnapshot();
@@ -191,11 +193,11 @@ export class SyncRequestProcessor {
     }
   }
 
-  /** @returns null when the disk has everything */
+  /** Starts an fsync, or returns null if all transactions are already durable. */
   #beginSync(): { readonly upTo: bigint; readonly startedMs: number; readonly done: Promise<void> } | null {
     if (this.#durable >= this.#appended) return null;
     const done = this.#parts.log.sync();
-    // Whoever awaits it hears of it; meanwhile it is nobody's unhandled failure.
+    // Prevent an unhandled rejection. The error still reaches the code that awaits `done` later.
     done.catch(() => undefined);
     return { upTo: this.#appended, startedMs: this.#parts.clock.monotonicMs(), done };
   }
@@ -226,7 +228,9 @@ export class SyncRequestProcessor {
     void this.takeSnapshot();
   }
 
-  /** Half of the limit, and up to as much again by chance, so that servers do not all do it at once. */
+  /**
+   * Returns a random value between half of the limit and the limit, so that servers do not all take snapshots at once.
+   */
   #nextCadence(limit: number): number {
     const half = Math.floor(limit / 2);
     return half + below(this.#parts.random, Math.max(1, half));
@@ -236,13 +240,13 @@ export class SyncRequestProcessor {
     try {
       await this.#writeSnapshot(this.#options);
     } catch (error) {
-      // The log still holds everything: the server can go on, and tries again later.
+      // The log still has all transactions, so the server can continue and retry later.
       this.#parts.stats.count('snapshot_error_count');
       this.#parts.logger.log('error', 'a snapshot could not be written', { error });
     }
   }
 
-  /** @throws StorageError */
+  /** @throws StorageError if the snapshot cannot be written. */
   async #writeSnapshot({
     compression,
     withLastZxid,

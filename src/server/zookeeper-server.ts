@@ -1,7 +1,7 @@
 /**
- * A server while it serves clients: its sessions, connections, watches and stages around one role. A server standing
- * alone has one for its life; a member of an ensemble one for each epoch. It carries out what the role wants in the
- * order persist, send, apply, answer (roles/role.ts).
+ * Serves clients in one role, and owns the sessions, watches and request processors. A standalone server keeps one
+ * instance, while an ensemble member creates one per epoch. It performs the role's effects in the order persist, send,
+ * apply, answer.
  */
 
 import type { ErrorCode } from '../core/model/error-code.ts';
@@ -44,36 +44,48 @@ export interface ZooKeeperServerParts {
   readonly database: ZkDatabase;
   readonly stats: ServerStats;
   readonly connections: ClientConnections;
-  /** The text of the file that java.security.auth.login.config names. */
+  /** The text of the JAAS file that java.security.auth.login.config points to. */
   readonly jaas: string | null;
-  /** The text of zoo.cfg, for administration to show. */
+  /** The text of zoo.cfg, which the admin commands display. */
   readonly configText: string;
   readonly port: () => number;
-  /** The port for TLS, -1 without one, and the handshakes under way; absent: neither. */
+  /**
+   * Returns the TLS port (-1 if there is none) and the number of handshakes in progress. It may be omitted if TLS is
+   * not used.
+   */
   readonly tls?: { readonly port: () => number; readonly handshakes: () => number };
-  /** What a member of an ensemble shows; absent for a server standing alone. */
+  /** Returns the ensemble state for admin commands. It is absent on a standalone server. */
   readonly ensemble?: () => EnsembleView;
-  /** Puts a transaction in line for the log. */
+  /** Queues a transaction for the log. */
   readonly persist: (txn: Transaction) => void;
 }
 
-/** What is different from role to role. */
+/** The options that differ between server roles. */
 export interface RoleOptions {
   readonly sessions: Sessions;
-  /** Where sessions expire and containers are cleared away; null where the leader does that. Local ones expire anywhere. */
+  /**
+   * The tracker of global sessions. It is null on a learner, because the leader expires them and deletes containers.
+   * Every server expires its own local sessions.
+   */
   readonly expires: Expiring | null;
-  /** Writes of this server's own clients that their ACLs forbid are refused before they cost a transaction. */
+  /** Whether local writes that violate an ACL are rejected before they consume a transaction. */
   readonly checksAclsEarly?: boolean;
-  /** Only clients that may read only are served, in local sessions, and nothing is changed. */
+  /** Whether the server accepts only read-only clients, with local sessions, and rejects all writes. */
   readonly readOnly?: boolean;
   readonly make: (access: AccessControl) => ServerRole;
-  /** Where that goes which the role has for its ensemble; absent where there is none. */
+  /** Delivers the role's messages to the ensemble. It is absent if the server is not part of a quorum. */
   readonly send?: (message: ToEnsemble) => void;
-  /** Whether a session that a client comes back with is alive; null: `sessions` knows. */
+  /** Checks whether a reconnecting client's session is alive. It is null if `sessions` itself knows that. */
   readonly revalidate: Revalidate | null;
-  /** How many voters the configuration in force has, among whom globalOutstandingLimit is shared; absent: it is not. */
+  /**
+   * Returns the number of voters that share globalOutstandingLimit. It is absent if this server does not share the
+   * limit.
+   */
   readonly voters?: () => number;
-  /** Whether requests of its own clients are looked at before the role has them (session-upgrade.ts): on members of an ensemble. */
+  /**
+   * Whether local requests pass through LocalSessionUpgrader before they reach the role, as they do on ensemble
+   * members.
+   */
   readonly upgradesSessions: boolean;
 }
 
@@ -91,15 +103,15 @@ export class ZooKeeperServer implements ConnectionOwner {
   readonly #throttle: RequestThrottler;
   readonly #housekeeping: Housekeeping;
   readonly #view: AdminView;
-  /** null: off */
+  /** The audit logger, or null if auditing is disabled. */
   readonly audit: AuditTrail | null;
   readonly #readOnly: boolean;
-  /** null: only the deciding stage looks at ACLs. */
+  /** The access control for the eager ACL check, or null if only PrepRequestProcessor checks the ACLs of writes. */
   readonly #eagerAccess: AccessControl | null;
   readonly #voters: (() => number) | undefined;
   #stopping = false;
 
-  /** @throws ConfigError when the JAAS file is wrong, MD5 is not to be had, or a scheme is demanded that is not known */
+  /** @throws ConfigError if the JAAS file is invalid, MD5 is unavailable, or an enforced scheme is unknown. */
   constructor(parts: ZooKeeperServerParts, role: RoleOptions) {
     const { settings, environment, database } = parts;
     this.#parts = parts;
@@ -134,30 +146,30 @@ export class ZooKeeperServer implements ConnectionOwner {
     });
   }
 
-  /** What administration may see. */
+  /** The view of this server for admin commands. */
   get view(): AdminView {
     return this.#view;
   }
 
-  /** Begins what is done by the clock. */
+  /** Starts the periodic housekeeping tasks. */
   start(): void {
     this.#housekeeping.start();
   }
 
-  /** Takes nothing more. Connections stay, for what is begun to be answered. */
+  /** Stops accepting requests. Connections stay open, so that requests in progress can still be answered. */
   stop(): void {
     this.#stopping = true;
     this.#housekeeping.stop();
     this.#throttle.stop();
   }
 
-  /** After `stop`: says goodbye to everybody. */
+  /** Closes all client connections. Call it after `stop`. */
   closeAll(): void {
     this.#parts.connections.abandonRequests();
     for (const connection of [...this.#parts.connections.all()]) connection.end();
   }
 
-  /** A client comes. @returns null to turn it away */
+  /** Accepts a client connection, or returns null to reject it. */
   accept(socket: ClientSocket, onSecurePort = false): SocketHandler | null {
     const { connections, stats, settings, environment } = this.#parts;
     if (this.#stopping || !connections.mayAccept({ remoteAddress: socket.remoteAddress, onSecurePort })) {
@@ -201,12 +213,12 @@ export class ZooKeeperServer implements ConnectionOwner {
     return this.#parts.environment.clock.monotonicMs();
   }
 
-  /** Everything up to here is on the disk. */
+  /** Called when all transactions up to this zxid are on disk. */
   durable(zxid: bigint): void {
     this.perform(this.#role.step({ kind: 'durable', zxid }));
   }
 
-  /** Carries out what the role wants. */
+  /** Performs the role's effects. */
   perform(effects: Effects): void {
     const { database, stats, environment } = this.#parts;
     for (const txn of effects.persist) this.#parts.persist(txn);
@@ -225,7 +237,9 @@ export class ZooKeeperServer implements ConnectionOwner {
     if (effects.apply.length > 0) this.#throttle.drain();
   }
 
-  /** A request for the role as it is: of another server's client, or screened. */
+  /**
+   * Passes a request to the role. The request was either forwarded by a learner or has already been preprocessed here.
+   */
   submit(request: Request): void {
     const { clock } = this.#parts.environment;
     const judged = this.#judged(request);
@@ -240,8 +254,8 @@ export class ZooKeeperServer implements ConnectionOwner {
   }
 
   /**
-   * Whether its session may ask is decided when it asks (PrepRequestProcessor): a close that comes behind it changes
-   * nothing, although the answer may have to wait. Of writes the deciding stage judges.
+   * Checks a read's session on arrival, as PrepRequestProcessor does, so a later closeSession does not affect a read
+   * that is still waiting. Writes get only the eager ACL check here and are validated when they are prepared.
    */
   #judged(request: Request): Request {
     if (request.refusal !== undefined || request.local === true) return request;

@@ -199,7 +199,8 @@ test('the suggested statements restore missing metadata', async () => {
     await current.client.delete(`${root}/orders/${path}`, -1);
     const commands = listCommands(await waitForFinding(current, 'metadataMissing'));
     expect(commands).toHaveLength(2);
-    // A replica writes its table's name when it first becomes active, so these commands have a placeholder for it.
+    // A replica writes its table's name only when it first becomes active, so these commands contain a placeholder for
+    // the name.
     for (const command of commands) await chdb.sql(command.replaceAll('DATABASE.TABLE', 'default.orders'));
     await current.waitForProblems([]);
   }

@@ -1,4 +1,7 @@
-/** The Locks view against Curator's own recipes: healthy, under contention, and with each failure that it reports. */
+/**
+ * Tests the Locks view against Curator's own recipes: healthy, under contention, and with each failure that the view
+ * reports.
+ */
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -72,7 +75,7 @@ async function expectFailure(scenario: string, findings: readonly string[]): Pro
   return find(`/${scenario}`);
 }
 
-/** Does what "Break the lock…" does. */
+/** Deletes the znode of the first holder, as the "Break lock" action in the UI does. */
 async function breakLock(path: string): Promise<void> {
   const [lock] = (await find(path)).found.filter(isBreakable);
   await recorder.client.delete(lock!.holders[0]!.node, -1);

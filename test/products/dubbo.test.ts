@@ -215,7 +215,7 @@ it('records how weights, warm-up and tags divide the calls', async () => {
   await record('weights', [], 401);
 });
 
-it('tells a crashed provider’s expiring znode from a persistent one', async () => {
+it('distinguishes a crashed provider’s expiring znode from a persistent one', async () => {
   await useRegistry(null);
   const doomed = startJvm('dubbo-doomed');
   await provide('orders-1', 'mode=interface', doomed);

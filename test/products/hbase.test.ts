@@ -27,7 +27,7 @@ async function waitUntilInitialized(master: string): Promise<void> {
   await waitFor(`${master} to initialize`, async () => (await hbase.run(`initialized ${master}`)) === 'true');
 }
 
-/** What HBase's own client reports. */
+/** Returns the active master and the server of hbase:meta, as HBase's own client reports them. */
 async function locate(): Promise<{ master: string; meta: string }> {
   const [master = '', meta = ''] = (await hbase.run('locate')).split(' ');
   return { master, meta };

@@ -13,7 +13,7 @@ import { Recorder } from './support/recorder.ts';
 const LOCK = '/hadoop-ha/lake/ActiveStandbyElectorLock';
 const GET_STATES = 'hdfs haadmin -ns lake -getAllServiceState';
 const START_ZKFC = 'hdfs --daemon start zkfc';
-/** Fails after a while, as sshfence does when the host is down. */
+/** A fencing method that fails after a delay, as sshfence does when the host is down. */
 const FAILING_FENCER = 'shell(sleep 3; false)';
 
 let zooKeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
@@ -146,7 +146,8 @@ test('failed fencing is always reported, and a last fencing method that succeeds
   await recorder.waitForProblems(['fencing']);
   await recorder.record('fencing', ['fencing'], ['Failed', 'standby']);
   const seen = new Set<string>();
-  // The ZKFC releases the lock after each failed attempt. No reading across two attempts may look healthy.
+  // The ZKFC releases the lock after each failed attempt. The lens must not report a healthy state between two
+  // attempts.
   const attempts = new Set<bigint>();
   await waitFor('the next fencing attempt', async () => {
     seen.add((await readCodes(recorder)).join());

@@ -86,7 +86,7 @@ test('creating and deleting topics causes no warning or error', async () => {
   await record('healthy', []);
 });
 
-test('a rolling restart under load causes only notes, and the preferred election clears the last', async () => {
+test('a rolling restart under load causes only notes, and a preferred leader election clears the remaining note', async () => {
   await expectQuietRollingRestart(
     () => ({}),
     (id) => id === 3 && record('restarting', []),

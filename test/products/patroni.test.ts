@@ -44,7 +44,9 @@ const readText = async (name: string): Promise<string> =>
 const createZnode = (path: string, text = ''): Promise<unknown> => recorder.client.create(path, Buffer.from(text));
 const editConfig = (options: string): Promise<string> => cluster.shell(`patronictl edit-config --force ${options}`);
 
-/** Waits until the lens reports these problems and the members have reported their positions, then records. */
+/**
+ * Waits until the lens reports these problems and the members have reported their WAL positions, then records the tree.
+ */
 async function record(scenario: string, problems: readonly string[]): Promise<void> {
   await recorder.waitForProblems(problems);
   await delay(11_000);
@@ -67,7 +69,7 @@ async function switchOverTo(name: MemberName, ...replicas: MemberName[]): Promis
   await waitForStreaming(...replicas);
 }
 
-/** Writes 400 kB of WAL per second, which is twice maximum_lag_on_failover per loop_wait. */
+/** Runs `work` while writing 400 kB of WAL per second, which is twice maximum_lag_on_failover per loop_wait. */
 async function underLoad(work: () => Promise<void>): Promise<void> {
   const progress = { isDone: false, writes: 0 };
   const write = async (): Promise<void> => {

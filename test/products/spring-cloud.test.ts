@@ -24,7 +24,9 @@ const startJvm = (name: string): CommandJvm =>
 const startInstance = (index: number, jvm = spring) =>
   run(`start payment-${index} server.port=${ports[index]} spring.cloud.zookeeper.discovery.metadata.version=2.1`, jvm);
 
-/** Records the tree once the load balancer chooses exactly these instances. Returns the findings of Services. */
+/**
+ * Records the tree once the load balancer chooses exactly these instances. Returns the findings of the Services view.
+ */
 async function record(scenario: string, indexes: readonly number[]): Promise<string[]> {
   const choose = async () => JSON.parse(await run('choose web payment 12')) as Record<string, number>;
   const expected = indexes.length === 0 ? ['none'] : indexes.map((index) => `127.0.0.1:${ports[index]}`);

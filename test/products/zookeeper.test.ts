@@ -1,4 +1,7 @@
-/** Health, the exported Prometheus rules and the ZooKeeper lens, on real Apache releases from Maven Central. */
+/**
+ * Tests health monitoring, the exported Prometheus rules and the ZooKeeper lens on real Apache releases from Maven
+ * Central.
+ */
 
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -51,7 +54,7 @@ test.each([
   TIMEOUT_MS,
 );
 
-/** The value of the exported election query for these successive `mntr` replies of each server. */
+/** Checks that the exported election query evaluates to `value` for these successive `mntr` replies of each server. */
 function expectElections(release: string, readings: readonly (readonly string[])[], value: number): void {
   const rules = prometheusRules(DEFAULT_RULES, { release, job: 'zk', packetBytesMax: 1e6 });
   const expr = /ZooKeeperElections\n +expr: '(.*) > 3'/.exec(rules)?.[1];
@@ -113,7 +116,7 @@ test(
 );
 
 test(
-  'a 3.9 leader exports every metric of the rules, and none of a leader once it has lost its quorum',
+  'a 3.9 leader exports every metric that the rules use, and no leader metrics after it loses its quorum',
   async () => {
     const provider = await resolveClasspath(['org.apache.zookeeper:zookeeper-prometheus-metrics:3.9.3']);
     const launcher = createApacheLauncher([await resolveApacheClasspath('3.9.3'), provider].join(delimiter));

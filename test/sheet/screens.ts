@@ -1,4 +1,7 @@
-/** Every screen of the window, and the way to it from the workbench of a local ensemble with the sample tree. */
+/**
+ * Lists every screen of the UI, with the steps that reach it from the workbench of a local ensemble that has the sample
+ * tree.
+ */
 
 import type { Page } from 'playwright-core';
 import { en } from '../support/messages.ts';
@@ -7,9 +10,12 @@ import type { ServersHandle } from '../support/server-group.ts';
 
 export interface Visit {
   readonly page: Page;
-  /** Of one of the servers. */
+  /** The data directory of one of the ensemble's servers. */
   readonly dataDir: string;
-  /** An Apache server as it is shipped: it answers `srvr` alone, and has no nodes. */
+  /**
+   * An Apache server with default settings: it allows only the four-letter command `srvr`, and has no application
+   * znodes.
+   */
   readonly bare: ServersHandle;
 }
 
@@ -66,7 +72,10 @@ const search = (filter: string): Step[] => [
 ];
 const chooseAll: Step = ({ page }) => page.getByRole('checkbox', { name: en.common.chooseAll }).check();
 
-/** Within a group each screen begins where the one before has ended, with its dialog closed. */
+/**
+ * The steps for each screen, by group. Within a group, each screen starts where the previous one ended, after any
+ * dialog has been closed.
+ */
 export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly Step[]>>>> = {
   views: {
     overview: [run(view.overview.show), see('holds it')],

@@ -1,7 +1,9 @@
 /**
- * `npm run sheet`: every screen as a picture, in both themes and languages and at two widths, on the page
- * out/sheet/index.html. It is there to be looked at and is no part of `.ci/run`; it fails where a screen is not reached.
- * `-- -t NAME` takes some groups of screens, `ZOOSCOPE_LOOKS=en.light.1280,zh-CN.dark.2560` some looks.
+ * `npm run sheet` takes a screenshot of every screen in both themes, both languages and two widths, and lists them in
+ * out/sheet/index.html. The page is for visual review and is not part of `.ci/run`. A test fails if its screen cannot
+ * be reached.
+ *
+ * `-- -t NAME` selects groups of screens, and `ZOOSCOPE_LOOKS=en.light.1280,zh-CN.dark.2560` selects variants.
  */
 
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
@@ -34,14 +36,17 @@ const LOOKS = SIZES.flatMap((size) =>
     })),
   ),
 );
-/** In which the ways to the screens are gone. */
+/** The variant in which the navigation steps run. */
 const USUAL = LOOKS.at(-1)!;
 const WANTED = LOOKS.filter(({ name }) => process.env['ZOOSCOPE_LOOKS']?.split(',').includes(name) ?? true);
-/** For what a screen loads once it is shown. */
+/** The time for a screen to load its data after it appears. */
 const SETTLE_MS = 500;
-/** The editor colours its text anew after a change of theme. */
+/** The time for the editor to highlight its text again after a theme change. */
 const REDRAW_MS = 100;
-/** Chromium without a window stops calling idle callbacks after pictures at other sizes, and the editor colours in those. */
+/**
+ * Headless Chromium stops running idle callbacks after screenshots at other viewport sizes. The editor needs them for
+ * syntax highlighting, so this script replaces them with timers.
+ */
 const IDLE_BY_TIMER = `window.cancelIdleCallback = (id) => clearTimeout(id);
   window.requestIdleCallback = (run) => setTimeout(() => run({ didTimeout: false, timeRemaining: () => 10 }));`;
 
@@ -57,7 +62,10 @@ async function wear({ size, language, theme }: typeof USUAL): Promise<void> {
   await open.page.locator(`html[data-theme=${theme}][lang=${language}]`).waitFor();
 }
 
-/** A row for each screen, a column for each look; pictures of earlier runs stay. */
+/**
+ * Returns an HTML page with a row for each screen and a column for each variant. It includes screenshots from earlier
+ * runs.
+ */
 function sheet(): string {
   const rows = Object.entries(SCREENS).flatMap(([group, screens]) =>
     Object.keys(screens).map((screen) => {

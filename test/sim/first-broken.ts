@@ -4,9 +4,9 @@ import { BrokenPromise } from './oracle.ts';
 import { simulate, type WorldOptions } from './world.ts';
 
 /**
- * Returns the violation of each seed that has one.
+ * Returns the violation message of each seed that fails.
  *
- * @param stopAt ends the search at the first violation that matches
+ * @param stopAt The search stops at the first violation that matches this pattern.
  */
 export async function brokenPromises(
   seeds: number,

@@ -1,6 +1,7 @@
 /**
- * What the server under test has promised: every transaction that it handed to its log, and up to where somebody was
- * told. After a crash the state must be that of some beginning of these, no shorter than what was told.
+ * Tracks every transaction that the server under test appended to its log, and the last zxid that it acknowledged to a
+ * client. After a crash, the recovered state must match a prefix of these transactions that includes everything
+ * acknowledged.
  */
 
 import { expect } from 'vitest';
@@ -11,7 +12,7 @@ import { formatId } from '../../src/core/model/zxid.ts';
 import { SimpleTree } from '../unit/ensemble/tree/simple-tree.ts';
 import { walkTree } from '../unit/ensemble/tree/walk.ts';
 
-/** Thrown when a promise was broken; anything else that is thrown is a fault of the simulation. */
+/** Thrown when the server violates a guarantee. Any other error indicates a bug in the simulation. */
 export class BrokenPromise extends Error {
   override readonly name = 'BrokenPromise';
 }
@@ -19,10 +20,10 @@ export class BrokenPromise extends Error {
 export class Oracle {
   #lineage: Transaction[] = [];
   readonly #toldSessions = new Set<bigint>();
-  /** The last zxid that a client was told of, in any reply. */
+  /** The highest zxid that any client has seen in a reply. */
   told = 0n;
 
-  /** Entries on their way to a log, as they are in the file. */
+  /** Records the entries that are being appended to a transaction log. `bytes` is in the format of the log file. */
   appended(bytes: Uint8Array): void {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     for (let at = 0; at < bytes.length;) {
@@ -32,7 +33,7 @@ export class Oracle {
     }
   }
 
-  /** A client was given this session. */
+  /** Records that a client received this session id. */
   tellSession(sessionId: bigint): void {
     this.#toldSessions.add(sessionId);
   }
@@ -41,25 +42,26 @@ export class Oracle {
     return this.#lineage.length;
   }
 
-  /** A client saw a reply with this zxid. */
+  /** Records that a client saw a reply with this zxid. */
   tell(zxid: bigint): void {
     if (zxid > this.told) this.told = zxid;
   }
 
   transaction(zxid: bigint): Transaction | undefined {
-    // Zxids count from 1 without a hole.
+    // Zxids start at 1 and have no gaps.
     return this.#lineage[Number(zxid) - 1];
   }
 
-  /** Whether the session was ended by a transaction that is still part of history. */
+  /** Whether the history still contains a closeSession transaction for this session. */
   wasClosed(sessionId: bigint): boolean {
     return this.#lineage.some(({ header }) => header.type === -11 && header.sessionId === sessionId);
   }
 
   /**
-   * Compares a state that came back from the disk, and forgets what did not.
+   * Checks a state that was recovered from disk against the history, and drops the transactions that were not
+   * recovered.
    *
-   * @throws BrokenPromise saying which promise
+   * @throws InvariantViolation with a message that names the violated guarantee.
    */
   recovered(tree: TreeReader, sessions: readonly bigint[], mismatches: number): void {
     const zxid = tree.lastZxid;

@@ -1,10 +1,13 @@
-/** A log reader that skips the checksum is found: a torn write comes back as if it had been whole. */
+/**
+ * Checks that the simulation detects a log reader that skips the checksum. Such a reader recovers a torn write as if it
+ * were complete.
+ */
 
 import { expect, test, vi } from 'vitest';
 import { ANY_VIOLATION, brokenPromises } from './first-broken.ts';
 
 vi.mock('../../src/core/base/checksum.ts', async (original) => ({ ...(await original<object>()), adler32: () => 1 }));
 
-test('skipping the checksum is found', async () => {
+test('the simulation detects a log reader that skips the checksum', async () => {
   expect((await brokenPromises(150, {}, ANY_VIOLATION)).size).toBeGreaterThan(0);
 });

@@ -1,11 +1,11 @@
-/** A proof that finds nothing when something is wrong proves nothing: each of these faults must be found. */
+/** Checks that the simulation can fail at all: it must detect each of these deliberately injected faults. */
 
 import { describe, expect, test } from 'vitest';
 import { ANY_VIOLATION, brokenPromises } from './first-broken.ts';
 import { simulate } from './world.ts';
 
-describe('a planted fault is found', () => {
-  test('a server that does not wait for the disk (forceSync=no)', async () => {
+describe('the simulation detects', () => {
+  test('a server that acknowledges writes without fsync (forceSync=no)', async () => {
     const broken = await brokenPromises(30, { config: { forceSync: 'no' } }, /a client was told of/);
     expect([...broken.values()].some((what) => what.includes('a client was told of'))).toBe(true);
   });
@@ -14,11 +14,11 @@ describe('a planted fault is found', () => {
     expect((await brokenPromises(30, { faults: { lyingSync: true } }, ANY_VIOLATION)).size).toBeGreaterThan(0);
   });
 
-  test('a recovery that believes in what a failed fsync left in memory', async () => {
+  test('a recovery that trusts the data that a failed fsync left in the page cache', async () => {
     expect((await brokenPromises(600, { faults: { forgetsDoubt: true } }, ANY_VIOLATION)).size).toBeGreaterThan(0);
   });
 
-  test('a log that somebody took away is refused, by name', async () => {
+  test('a deleted transaction log, because the server refuses to start and names the problem', async () => {
     const broken = [...(await brokenPromises(40, { faults: { losesLogs: true } })).values()];
     expect(broken.length).toBeGreaterThan(5);
     for (const what of broken)
@@ -28,7 +28,7 @@ describe('a planted fault is found', () => {
   });
 });
 
-test('a seed gives the same run again', async () => {
+test('the simulation produces the same run for the same seed', async () => {
   const one = await simulate({ seed: 77, steps: 600 });
   const two = await simulate({ seed: 77, steps: 600 });
   expect({ ...one, disk: null }).toEqual({ ...two, disk: null });

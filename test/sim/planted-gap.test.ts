@@ -1,4 +1,7 @@
-/** A recovery that does not mind missing transactions is found: it brings back a state that never was. */
+/**
+ * Checks that the simulation detects a recovery that ignores missing transactions. Such a recovery produces a state
+ * that never existed.
+ */
 
 import { expect, test, vi } from 'vitest';
 import { brokenPromises } from './first-broken.ts';
@@ -8,7 +11,7 @@ vi.mock('../../src/server/log/log-format.ts', async (original) => ({
   follows: () => true,
 }));
 
-test('ignoring a gap is found', async () => {
+test('the simulation detects a recovery that ignores a gap in the transaction log', async () => {
   const broken = [
     ...(await brokenPromises(60, { faults: { losesLogs: true } }, /what came back is not the state/)).values(),
   ];

@@ -1,6 +1,7 @@
 /**
- * Clients that take locks, work through a queue and count, on the embedded server, over a network that loses answers,
- * cuts connections and lets sessions expire. One random source moves everything: the same seed gives the same run.
+ * Simulates clients that acquire locks, process a queue and update a counter on the embedded server. The network loses
+ * replies, drops connections and lets sessions expire. One random source drives everything, so the same seed gives the
+ * same run.
  */
 
 import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
@@ -22,7 +23,10 @@ import { SimDisk } from './sim-disk.ts';
 const TICK_MS = 500;
 const SESSION_MS = 3_000;
 
-/** One connection: what each end has sent waits until the simulation delivers it, or loses it with the connection. */
+/**
+ * One simulated connection. Data from each end is queued until the simulation delivers it, or is lost when the
+ * connection drops.
+ */
 class Cable implements Connection, ClientSocket {
   readonly remoteAddress = '127.0.0.1';
   readonly remotePort = 5555;
@@ -38,13 +42,13 @@ class Cable implements Connection, ClientSocket {
     this.#events = events;
   }
 
-  /** The client's end. */
+  /** The client's end of the connection. */
   readonly near: Connection = {
     write: (bytes) => void this.#toServer.push(bytes.slice()),
     close: () => this.#end(false),
   };
 
-  /** The server's end writes to the client. */
+  /** Queues data from the server to the client. */
   write(bytes: Uint8Array): void {
     this.#toClient.push(bytes.slice());
   }
@@ -61,7 +65,7 @@ class Cable implements Connection, ClientSocket {
     this.#end(true);
   }
 
-  /** Lets one thing happen on it. */
+  /** Performs one step: opens the connection, or delivers one queued chunk. */
   step(random: Random, accept: Accept | null): void {
     if (this.over) return;
     if (!this.#opened) {
@@ -79,7 +83,7 @@ class Cable implements Connection, ClientSocket {
     if (next !== undefined) deliver(next);
   }
 
-  /** Everything on its way is lost. Each end hears of it. */
+  /** Drops the connection. All data in flight is lost, and both ends see the close. */
   cut(): void {
     this.#end(true);
   }
@@ -105,7 +109,9 @@ class Wires implements Transport {
   }
 }
 
-/** What one of them does, again and again, each time with a session that may have been lost since. */
+/**
+ * The work of one simulated client, which runs in a loop. After a session is lost, the next iteration gets a new one.
+ */
 export type Actor = (parts: Parts, world: RecipesWorld) => Promise<void>;
 
 export class RecipesWorld {
@@ -117,7 +123,7 @@ export class RecipesWorld {
   #accept: Accept | null = null;
   #server: StandaloneServer | null = null;
   #broken: unknown = null;
-  /** Faults are over. */
+  /** Whether the simulation has stopped injecting faults. */
   #healing = false;
   sessionsLost = 0;
   cuts = 0;
@@ -128,9 +134,9 @@ export class RecipesWorld {
   }
 
   /**
-   * Runs actors over a bad network for so many steps, then over a good one until all have come to an end.
+   * Runs the actors over a faulty network for `steps` steps, and then over a healthy one until all have finished.
    *
-   * @param judge looks at what is left, with a session of its own
+   * @param verify Checks the final state, using its own session.
    */
   async run(steps: number, actors: readonly Actor[], judge: Actor = () => Promise.resolve()): Promise<void> {
     const starting = this.#start();
@@ -152,7 +158,7 @@ export class RecipesWorld {
     await all;
   }
 
-  /** Whether the server still knows a session. */
+  /** Whether the server still tracks the session. */
   lives(session: bigint): boolean {
     return (
       this.#server?.view.sessionBuckets().some((bucket) => bucket.sessions.some((each) => each === session)) ?? false
@@ -210,7 +216,10 @@ export class RecipesWorld {
     await settle();
   }
 
-  /** Nothing of one connection arrives for a while, or for so long that its session ends. */
+  /**
+   * Delivers nothing on one connection for twice the session timeout, and then drops it. The other connections keep
+   * working.
+   */
   async #silence(cable: Cable | undefined): Promise<void> {
     if (cable === undefined) return;
     const others = this.#wires.all.filter((each) => each !== cable);

@@ -1,6 +1,6 @@
 /**
- * Locks, elections, queues and counters under lost answers and ended sessions.
- * ZOOSCOPE_SEEDS: how many runs. ZOOSCOPE_SEED: one of them.
+ * Tests locks, elections, queues and counters under lost replies and expired sessions. ZOOSCOPE_SEEDS sets the number
+ * of runs, and ZOOSCOPE_SEED runs a single seed.
  */
 
 import { expect, test, vi } from 'vitest';
@@ -28,7 +28,7 @@ const seeds =
     : [Number(only)];
 const STEPS = 6_000;
 
-/** Runs each seed and names the one that breaks. */
+/** Runs every seed, and adds the seed to the message of any error. */
 async function everySeed(run: (seed: number) => Promise<void>): Promise<void> {
   for (const seed of seeds) {
     await run(seed).catch((error: unknown) => {
@@ -48,7 +48,7 @@ test.each([
     },
   ],
 ] as const)(
-  '%s is held by one living session at a time, and each later one has a larger fence',
+  '%s has at most one holder with a live session, and each new holder gets a larger fencing token',
   async (_name, take) => {
     let taken = 0;
     let cuts = 0;
@@ -116,11 +116,12 @@ test('every queue entry is enqueued once and finished, even when replies and wor
       if (entry === null) return;
       checkUnique(entry);
       await world.pause(below(world.random, 100));
-      // From here on another one may work on it again, but it was worked on.
+      // The entry now counts as processed, although another worker may still receive it again.
       done.add(nameOf(entry));
       await entry.done();
     };
-    // What the last ones left is taken by who comes after them. Nothing is lost, and what a lost session put may be there.
+    // A final client takes the entries that the workers left. No entry may be lost, and an entry whose producer lost
+    // its session may or may not exist.
     const drain: Actor = async (parts) => {
       const queue = openQueue(parts, '/queue');
       while ((await parts.client.getChildren('/queue/entries')).children.length > 0) {
@@ -137,7 +138,7 @@ test('every queue entry is enqueued once and finished, even when replies and wor
   if (only === undefined) expect(sum / seeds.length).toBeGreaterThan(5);
 });
 
-test('an instance that was taken out is gone, also when it was just registering again', async () => {
+test('a deregistered service instance stays deleted, even if it was re-registering at that time', async () => {
   await everySeed(async (seed) => {
     const world = new RecipesWorld(seed);
     let named = 0;
@@ -162,7 +163,7 @@ test('an instance that was taken out is gone, also when it was just registering 
   });
 });
 
-test('a counter counts each addition once', async () => {
+test('a counter applies each addition exactly once', async () => {
   await everySeed(async (seed) => {
     const world = new RecipesWorld(seed);
     let sure = 0n;
@@ -176,7 +177,7 @@ test('a counter counts each addition once', async () => {
     };
     let counted = 0n;
     await world.run(STEPS, [actor, actor, actor], async (parts) => void (counted = await count(parts, '/counter', 0n)));
-    // What a session had asked for that was lost may have been counted, or not.
+    // An addition whose session was lost may or may not have been applied.
     expect(counted >= sure && counted <= sure + lost, `${counted} counted, ${sure} sure, ${lost} lost`).toBe(true);
     expect(sure > 5n).toBe(true);
   });

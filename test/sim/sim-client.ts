@@ -1,4 +1,7 @@
-/** A client of the simulated server: a session that outlives its connections, and a few requests in flight. */
+/**
+ * A client of the simulated standalone server. It keeps its session across connections, and has a few requests in
+ * flight.
+ */
 
 import { below, type Random } from '../../src/core/base/random.ts';
 import type { ClientSocket, SocketHandler } from '../../src/server/clients/listener.ts';
@@ -28,9 +31,12 @@ export class SimClient {
   #sent: Sent[] = [];
   #seen = 0n;
   readonly #nowMs: () => number;
-  /** When the server last heard of it. */
+  /** The time at which the client last sent a request to the server. */
   #spokeMs = 0;
-  /** When it asked for its session: a server counts from there, however long its answer takes. */
+  /**
+   * The time at which the client sent its connect request. The server counts the session timeout from then, however
+   * long its response takes.
+   */
   #askedMs = 0;
   #saidGoodbye = false;
   answered = 0;
@@ -45,7 +51,7 @@ export class SimClient {
     return this.#socket !== null;
   }
 
-  /** The server is gone without a word. */
+  /** Forgets the connection without closing it, for example after the server has crashed. */
   lost(): void {
     this.#socket = null;
     this.#ready = false;
@@ -75,7 +81,7 @@ export class SimClient {
     this.lost();
   }
 
-  /** Sends something, if there is room. */
+  /** Sends a random request, unless too many requests are outstanding. */
   act(): void {
     if (!this.#ready || this.#sent.length >= IN_FLIGHT_MAX) return;
     const [type, body] = this.#request();
@@ -122,7 +128,7 @@ export class SimClient {
     }
   }
 
-  /** Text that no sector of is zeros. */
+  /** Returns a value without zero bytes, so that a lost disk sector always differs from it. */
   #payload(): string {
     return String.fromCharCode(97 + below(this.#random, 26)).repeat(
       PAYLOAD_BYTES[below(this.#random, PAYLOAD_BYTES.length)] as number,
@@ -160,7 +166,8 @@ export class SimClient {
       this.#spokeMs = this.#askedMs;
       return;
     }
-    // Only because it was closed, or asked for it, or because it was silent for so long that it is about to be.
+    // A session may be reported as expired only if it was closed, the client asked to close it, or the client was
+    // silent for a whole timeout.
     const silentMs = this.#nowMs() - this.#spokeMs;
     if (
       this.#session !== null &&

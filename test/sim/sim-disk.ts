@@ -1,6 +1,6 @@
 /**
- * A disk that does nothing until it is told to: every operation waits in a queue, from which the simulation takes one
- * after another, in any order that real files allow, lets it fail, or crashes around it.
+ * A simulated disk whose operations wait in a queue. The simulation runs them one at a time, in any order that a real
+ * file system allows. It can also make them fail, or crash the process while they are pending.
  */
 
 import { below, type Random } from '../../src/core/base/random.ts';
@@ -9,28 +9,28 @@ import { SimFile } from './sim-file.ts';
 
 interface Operation {
   run(): void;
-  /** What a process that is killed meanwhile may leave. */
+  /** Applies the partial effect that the operation may have if the process is killed while it is pending. */
   leaveHalf(random: Random): void;
 }
 
 export interface DiskFaults {
-  /** fsync says yes and does nothing. */
+  /** Makes fsync report success without writing anything. */
   readonly lyingSync?: boolean;
-  /** What an earlier failed fsync lost is not written again. */
+  /** Makes recovery skip rewriting the data that an earlier failed fsync may have lost. */
   readonly forgetsDoubt?: boolean;
-  /** Now and then somebody takes a log away while the server is down. */
+  /** Deletes a transaction log at each power cut, if there are more than two. */
   readonly losesLogs?: boolean;
 }
 
 export class SimDisk {
   readonly files = new Map<string, SimFile>();
-  /** Told of every append to a file, when it is handed in. */
+  /** Called for every append to a file, at the time when it is queued. */
   onAppend: (name: string, bytes: Uint8Array) => void = () => undefined;
-  /** Nothing can be added while it is. */
+  /** While this is true, operations that add data fail with ENOSPC. */
   full = false;
-  /** Told of every operation that waits from now on: `step` is to be called for it. */
+  /** Called whenever an operation is queued. The listener must call `step` once for each operation. */
   onWaiting: () => void = () => undefined;
-  /** The next so many syncs fail. */
+  /** The number of upcoming fsync calls that will fail. */
   badSyncs = 0;
   readonly #random: Random;
   readonly #faults: DiskFaults;
@@ -45,13 +45,16 @@ export class SimDisk {
     return this.#queue.length;
   }
 
-  /** Carries one waiting operation out. */
+  /** Runs one randomly chosen pending operation. */
   step(): void {
     const [operation] = this.#queue.splice(below(this.#random, this.#queue.length), 1);
     operation?.run();
   }
 
-  /** The process is gone; what it asked for happens in part. The system goes on. */
+  /**
+   * Simulates the death of the process. Its pending operations take effect partially or not at all. The page cache
+   * survives.
+   */
   killed(): void {
     for (const operation of this.#queue) operation.leaveHalf(this.#random);
     this.#queue = [];
@@ -61,12 +64,12 @@ export class SimDisk {
     this.killed();
     for (const file of this.files.values()) file.powerCut(this.#random);
     const logs = [...this.files.keys()].filter((name) => name.startsWith('log.'));
-    // Not the last one with something in it: nothing tells that there ever was one.
+    // Never delete the newest log that has entries, because recovery cannot detect that it ever existed.
     if (this.#faults.losesLogs === true && logs.length > 2)
       this.files.delete(logs[below(this.#random, logs.length - 2)] as string);
   }
 
-  /** A process's view of the disk; what another one before it had asked for is over. */
+  /** Returns the storage interface for a new process, and removes the unfinished files of earlier processes. */
   open(): Storage {
     for (const name of [...this.files.keys()]) if (name.startsWith('unfinished-')) this.files.delete(name);
     return {
@@ -101,7 +104,7 @@ export class SimDisk {
           const file = this.#file(name);
           file.resize(bytes);
           if (this.#faults.forgetsDoubt !== true) file.write(doubtful, file.view.slice(doubtful));
-          // A sync makes durable what was written since the last one, and only that.
+          // An fsync makes durable only what was written since the previous fsync.
           this.#sync(file);
         }),
       remove: (name) =>

@@ -1,6 +1,6 @@
 /**
- * One file on a simulated disk: what the system shows of it, and what the disk holds of that. Between the two lie
- * sectors that were written and not synced, each of which a power cut may keep or lose.
+ * One file on a simulated disk. It keeps the contents that readers see separate from the durable contents. The two
+ * differ in sectors that were written but not synced, and a power cut may keep or lose each of those sectors.
  */
 
 import { below, type Random } from '../../src/core/base/random.ts';
@@ -8,13 +8,13 @@ import { below, type Random } from '../../src/core/base/random.ts';
 export const SECTOR_BYTES = 512;
 
 export class SimFile {
-  /** What a reader sees. */
+  /** The contents that a reader sees. */
   view: Uint8Array = new Uint8Array(0);
-  /** What a power cut leaves for certain. */
+  /** The contents that are certain to survive a power cut. */
   durable: Uint8Array = new Uint8Array(0);
-  /** Sectors in which the two may differ. */
+  /** The sectors in which `view` and `durable` may differ. */
   readonly #dirty = new Set<number>();
-  /** The length was changed and not synced. */
+  /** Whether the file length has changed since the last sync. */
   #lengthDirty = false;
 
   static of(bytes: Uint8Array): SimFile {
@@ -40,7 +40,7 @@ export class SimFile {
     for (const sector of this.#dirty) if (sector * SECTOR_BYTES >= bytes) this.#dirty.delete(sector);
   }
 
-  /** Only what is known to be unwritten is written: what a failed sync lost stays lost until it is written again. */
+  /** Writes only the dirty sectors. Data that a failed sync lost stays lost until it is written again. */
   sync(): void {
     const next = new Uint8Array(this.view.length);
     next.set(this.durable.subarray(0, next.length));
@@ -51,14 +51,17 @@ export class SimFile {
     this.#lengthDirty = false;
   }
 
-  /** Some of it reaches the disk; all of it is taken for written, as systems do after a failed fsync. */
+  /**
+   * Simulates a failed fsync. Only some dirty sectors reach the disk, but all are marked clean, as operating systems
+   * do.
+   */
   syncBadly(random: Random): void {
     this.#reach(random);
     this.#dirty.clear();
     this.#lengthDirty = false;
   }
 
-  /** The power goes: unsynced sectors are kept or lost, in any order. */
+  /** Simulates a power cut. Each unsynced sector is kept or lost independently. */
   powerCut(random: Random): void {
     this.#reach(random);
     this.view = this.durable.slice();
@@ -71,7 +74,8 @@ export class SimFile {
     const length = keepLength ? this.view.length : this.durable.length;
     const next = new Uint8Array(length);
     next.set(this.durable.subarray(0, length));
-    // Now and then all, none, or nearly all: a single lost sector is the worst of them.
+    // The loss rate, in sixteenths, varies from none to all. Low rates matter most, because a single lost sector is the
+    // worst case.
     const loss = [0, 1, 4, 8, 15, 16][below(random, 6)] as number;
     for (const sector of this.#dirty) {
       if (below(random, 16) < loss) continue;

@@ -1,7 +1,9 @@
 /**
- * A server alone, on a disk that loses and tears what was not synced, fails and fills up, killed at any moment: every
- * acknowledged write survives, nothing else appears, sessions live on, and what expired is gone.
- * ZOOSCOPE_SEEDS: how many runs. ZOOSCOPE_SEED: one of them.
+ * Simulates a standalone server that is killed at random times, on a disk that loses or tears unsynced writes, fails
+ * and fills up. Every acknowledged write must survive, no other data may appear, live sessions must persist, and
+ * expired sessions must be gone.
+ *
+ * ZOOSCOPE_SEEDS sets the number of runs, and ZOOSCOPE_SEED runs a single seed.
  */
 
 import { expect, test, vi } from 'vitest';
@@ -16,7 +18,7 @@ const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? bySuite({ regular: 12, soa
 const PARTS = 4;
 const STEPS = 400;
 
-test.each(Array.from({ length: PARTS }, (_, part) => part))('no promise is broken, part %i', async (part) => {
+test.each(Array.from({ length: PARTS }, (_, part) => part))('a standalone server keeps its durability guarantees under crashes and disk faults (part %i)', async (part) => {
   let crashes = 0;
   let answers = 0;
   let steps = 0;
@@ -33,7 +35,7 @@ test.each(Array.from({ length: PARTS }, (_, part) => part))('no promise is broke
     steps += report.steps;
   }
   if (only !== undefined) return;
-  // A run in which nothing happens proves nothing.
+  // Check that the runs had enough activity to be meaningful.
   expect(crashes).toBeGreaterThan(seeds.length * 2);
   expect(answers).toBeGreaterThan(seeds.length * 30);
   expect(steps).toBe(seeds.length * STEPS);

@@ -1,4 +1,4 @@
-/** Cases of undo that the random test in undo.test.ts does not generate, on the same simulated server. */
+/** Tests cases of undo that the randomized undo test does not generate, on the same simulated server. */
 
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../src/core/base/text.ts';

@@ -1,6 +1,6 @@
 /**
- * Every write path under lost replies and a second client, followed by undo. The rules are in undo/model.ts.
- * ZOOSCOPE_SEEDS sets the number of runs, and ZOOSCOPE_SEED replays one.
+ * Runs every write path with lost replies and an interfering second client, and then undoes it. UndoModel holds the
+ * rules that are checked. ZOOSCOPE_SEEDS sets the number of runs, and ZOOSCOPE_SEED replays one.
  */
 
 import { expect, test } from 'vitest';

@@ -1,6 +1,6 @@
 /**
- * The app's services with the real client on the embedded server, all in one process and in simulated time.
- * Everything that they can hold is counted: timers, connections, open logs, files, and what lives on the heap.
+ * Runs the app's services and the real client against the embedded server, in one process and in simulated time. It
+ * counts every resource that they could leak: timers, connections, open logs, files and heap objects.
  */
 
 import { queryObjects } from 'node:v8';
@@ -34,9 +34,13 @@ const ZOO_CFG = [
 ];
 const PATIENCE_MS = 120_000;
 
-/** One window on the app. */
+/** One simulated UI window that calls the app's services. */
 export interface AppWindow {
-  /** Lets time pass until the answer is there. @throws where it is a failure */
+  /**
+   * Advances the simulated time until the call returns.
+   *
+   * @throws Error if the call fails.
+   */
   call<N extends CommandName>(name: N, params: Params<N>): Promise<Result<N>>;
   close(): void;
 }
@@ -44,14 +48,14 @@ export interface AppWindow {
 export class WeekWorld {
   readonly clock = new FakeClock();
   readonly services: Services;
-  /** What the app has logged as an error. */
+  /** The messages that the app has logged at the error level. */
   readonly errors: string[] = [];
   readonly #random = seededRandom(1);
   readonly #disk = new SimDisk(this.#random);
   readonly #storage = this.#disk.open();
   readonly #folders = new Map<string, MemoryLogs>();
   readonly #openLogs = new Set<object>();
-  /** For each connection that stands, what cuts it. */
+  /** One function for each open connection, which drops that connection. */
   readonly #cables = new Set<() => void>();
   #accept: Accept | null = null;
   #serial = 0;
@@ -118,7 +122,7 @@ export class WeekWorld {
     };
   }
 
-  /** Lets time pass until the work is done. */
+  /** Advances the simulated time until `work` settles. */
   async finish<T>(work: Promise<T>): Promise<T> {
     let ended = false;
     void Promise.allSettled([work]).then(() => (ended = true));
@@ -138,7 +142,7 @@ export class WeekWorld {
     }
   }
 
-  /** Every connection breaks, and none can be made for so long. */
+  /** Drops every connection, and refuses new ones for `ms` milliseconds. */
   async outage(ms: number): Promise<void> {
     const accept = this.#accept;
     this.#accept = null;
@@ -151,7 +155,7 @@ export class WeekWorld {
     return { timers: this.clock.timers, connections: this.#cables.size, openLogs: this.#openLogs.size };
   }
 
-  /** The app's and the server's, as `folder/name`. */
+  /** Returns the files of the app and of the server, as `folder/name`. */
   async files(): Promise<string[]> {
     const ofServer = await this.finish(this.#storage.list());
     return [
@@ -160,7 +164,10 @@ export class WeekWorld {
     ];
   }
 
-  /** What is left after a collection. Whatever holds on to a listener, a call or a connection holds functions or promises. */
+  /**
+   * Measures the heap after a garbage collection. A leaked listener, call or connection retains functions or promises,
+   * so those are counted.
+   */
   heap(): { functions: number; promises: number; bytes: number } {
     return {
       functions: queryObjects(Function, { format: 'count' }),
@@ -169,7 +176,9 @@ export class WeekWorld {
     };
   }
 
-  /** As on a disk, a log is open from its first line until it is closed. */
+  /**
+   * Creates an in-memory log folder. As on a real disk, a log counts as open from its first append until it is closed.
+   */
   #folder(name: string): LogFolder {
     const folder = memoryLogs();
     this.#folders.set(name, folder);

@@ -1,7 +1,8 @@
 /**
- * A week of use leaves nothing behind. One connection stays open and monitored. Every two hours a window opens, works on it and
- * on a second connection, loses the network and closes; then the machine sleeps until the next visit, which costs the
- * sessions. ZOOSCOPE_AWAKE_MINUTES: how long it stays awake at least, each time.
+ * Checks that a simulated week of use leaks no resources. One connection stays open and monitored. Every two hours a
+ * window opens, works on that connection and a second one, loses the network, and closes. The machine then sleeps until
+ * the next visit, which expires the sessions. ZOOSCOPE_AWAKE_MINUTES sets the minimum time that the machine stays awake
+ * for each visit.
  */
 
 import { setMaxListeners } from 'node:events';
@@ -13,7 +14,10 @@ import { WeekWorld, type AppWindow } from './week-world.ts';
 
 const AWAKE_MS = Number(process.env['ZOOSCOPE_AWAKE_MINUTES'] ?? 0) * MINUTE;
 const VISITS_A_DAY = 12;
-/** For compiled code, the feed and the requests, which are not full yet, and the thinned figures, whose files are on the heap here. */
+/**
+ * Allows for compiled code, the event feed and request log (which are not full yet), and the downsampled metrics, whose
+ * files are on the heap in this test.
+ */
 const GROWTH_BYTES_MAX = 4_000_000;
 const PLAIN = { kind: 'persistent', acl: null, ttlMs: null, parents: true } as const;
 const TAKING = { ephemerals: false, acl: true };
@@ -48,7 +52,7 @@ async function look(window: AppWindow, connectionId: string, path: string): Prom
   await window.call('health.check', { connectionId });
 }
 
-/** On nodes of its own, which are gone afterwards. */
+/** Exercises the write features on znodes below `path`, and deletes those znodes at the end. */
 async function work(window: AppWindow, connectionId: string, path: string): Promise<void> {
   const top = { connectionId, path };
   const leaf = { connectionId, path: `${path}/a` };
@@ -99,7 +103,7 @@ async function liveVisit(visit: number, standing: string, profileId: string): Pr
   await connected(window, standing);
   await work(window, standing, `/standing-${visit}`);
   await work(window, connectionId, `/passing-${visit}`);
-  // Shorter than a session, and longer.
+  // Alternate between an outage that is shorter than the session timeout and one that is longer.
   await world.outage(visit % 2 === 0 ? 3 * SECOND : 40 * SECOND);
   if (visit % 3 !== 0) await connected(window, connectionId);
   await window.call('connections.close', { connectionId });
@@ -109,8 +113,8 @@ async function liveVisit(visit: number, standing: string, profileId: string): Pr
   world.clock.freeze(beginMs + DAY / VISITS_A_DAY - world.clock.nowMs);
 }
 
-test('a week of use leaves no growth of timers, connections, files or memory', async () => {
-  // As the hosts do.
+test('a week of use does not increase the number of timers, connections or files, or the memory', async () => {
+  // The hosts raise the listener limit in the same way.
   setMaxListeners(1_000);
   const server = await world.startServer();
   const window = world.openWindow();
@@ -125,11 +129,11 @@ test('a week of use leaves no growth of timers, connections, files or memory', a
     for (let visit = from * VISITS_A_DAY; visit < to * VISITS_A_DAY; visit++)
       await liveVisit(visit, connectionId, passing);
     await connected(window, connectionId);
-    // History is meant to grow, up to bounds that a week does not reach (journal.test.ts).
+    // History is meant to grow, up to limits that a week does not reach. The journal's own tests cover those limits.
     await window.call('history.forget', { operationIds: null });
     return { handles: world.handles(), heap: world.heap(), files: await world.files() };
   };
-  // By then the list of jobs is full.
+  // After three days, the job list has reached its maximum length.
   const early = await liveDays(0, 3);
   const late = await liveDays(3, 7);
 
@@ -137,11 +141,12 @@ test('a week of use leaves no growth of timers, connections, files or memory', a
   const moreFiles = (names: RegExp): number =>
     late.files.filter((name) => names.test(name)).length - early.files.filter((name) => names.test(name)).length;
   expect(moreFiles(/^jobs|^history|\.raw\./)).toBe(0);
-  // Between two purges.
+  // The server's files accumulate only between two automatic purges.
   expect(moreFiles(/^server/)).toBeLessThanOrEqual(2);
-  // Kept by day, for a week or five: who was connected; thinned figures and events of each connection.
+  // Session records and each connection's downsampled metrics and events are stored in daily files, which are retained
+  // for one or five weeks.
   expect(moreFiles(/^sessions|^health/)).toBeLessThanOrEqual(4 * 5);
-  // Fewer than one a day, let alone one a visit.
+  // Allow fewer than one additional object per day. A leak would add at least one per visit.
   expect(late.heap.functions - early.heap.functions).toBeLessThan(4);
   expect(late.heap.promises - early.heap.promises).toBeLessThan(4);
   expect(late.heap.bytes - early.heap.bytes).toBeLessThan(GROWTH_BYTES_MAX);

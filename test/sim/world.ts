@@ -1,6 +1,6 @@
 /**
- * One run: a server, its disk, its clock and its clients, all moved by one random source, one small step after another.
- * Between any two steps the process may be killed or the power may go. The same seed gives the same run.
+ * Simulates a standalone server with its disk, clock and clients, in small steps that one random source drives. Between
+ * any two steps, the process may be killed or lose power. The same seed gives the same run.
  */
 
 import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
@@ -18,7 +18,7 @@ export interface WorldOptions {
   readonly seed: number;
   readonly steps: number;
   readonly faults?: DiskFaults;
-  /** zoo.cfg keys. */
+  /** Settings for zoo.cfg that override the randomly chosen ones. */
   readonly config?: Readonly<Record<string, string>>;
 }
 
@@ -32,10 +32,10 @@ export interface RunReport {
 
 const CLIENTS = 3;
 const TICK_MS = 500;
-/** After the run: no more faults, and so many steps in which everything must come to rest. */
+/** The number of steps, after the faults stop, within which the server must recover. */
 const HEALING_STEPS = 4000;
 
-/** Time that the steps move. */
+/** A clock that advances only when a simulation step moves it. */
 class SimClock implements Clock {
   nowMs = 0;
   timers: { readonly atMs: number; readonly fn: () => void }[] = [];
@@ -69,11 +69,11 @@ class SimClock implements Clock {
   }
 }
 
-/** What belongs to one life of the server process. */
+/** The state of one server process, from its start until it crashes. */
 interface Life {
   accept: Accept | null;
   deferred: (() => void)[];
-  /** Why it ended by itself. */
+  /** The error with which the process stopped by itself, or null. */
   failure: unknown;
   over: boolean;
 }
@@ -142,7 +142,7 @@ class World {
 
   async #turn(): Promise<void> {
     this.#step();
-    // Everything that follows from it without the disk, the clock or a client.
+    // Let all promise callbacks run that do not depend on the disk, the clock or a client.
     await new Promise((resolve) => setImmediate(resolve));
     if (this.#broken !== null) throw this.#broken as Error;
   }
@@ -234,7 +234,8 @@ class World {
       },
       (error: unknown) => {
         if (life.over) return;
-        // A disk without room, or one that fails, is a reason not to start; damage is not, for there was none.
+        // A full or failing disk may prevent the start. Any other error is a violation, because the simulation does not
+        // corrupt synced data.
         if (/ENOSPC|EIO/.test(String(error))) fail(error);
         else
           this.#broken =
@@ -253,7 +254,7 @@ class World {
   }
 }
 
-/** @throws BrokenPromise with the seed in its message */
+/** @throws InvariantViolation with the seed in its message if the server violates a guarantee. */
 export async function simulate(options: WorldOptions): Promise<RunReport> {
   try {
     return await new World(options).run();

@@ -11,7 +11,10 @@ import { resolveClasspath } from './maven.ts';
 import { startServers, type ServersHandle } from './server-group.ts';
 import type { Engine } from './server-process.ts';
 
-/** The POM of the server marks these as provided. Each has the minor versions that ship it. */
+/**
+ * The server's POM marks these libraries as provided. `from` and `to` are the first and last minor versions that ship
+ * each one.
+ */
 const PROVIDED_LIBRARIES: readonly { readonly artifact: string; readonly from: number; readonly to?: number }[] = [
   { artifact: 'commons-cli:commons-cli', from: 5 },
   { artifact: 'com.fasterxml.jackson.core:jackson-databind', from: 5 },
@@ -24,21 +27,24 @@ const PROVIDED_LIBRARIES: readonly { readonly artifact: string; readonly from: n
 ];
 
 /**
- * The classpath of a release such as `3.9.7`. Only the first call needs Maven and the network. JLine is left out, as it
- * is for ZOOKEEPER_HOME, because it makes zkCli echo its input.
+ * Returns the classpath of a release such as `3.9.7`. Only the first call needs Maven and the network. JLine is
+ * excluded, as it is for ZOOKEEPER_HOME, because it makes zkCli echo its input.
  */
 export function resolveApacheClasspath(version: string): Promise<string> {
   const minor = Number(version.split('.')[1]);
   const libraries = PROVIDED_LIBRARIES.filter(({ from, to = Infinity }) => from <= minor && minor <= to);
   const artifacts = [`org.apache.zookeeper:zookeeper:${version}`, ...libraries.map(({ artifact }) => artifact)];
-  // The POMs of 3.5 to 3.7 bring no logging backend.
+  // The POMs of 3.5 to 3.7 include no logging backend.
   if (minor >= 5 && minor <= 7) artifacts.push('org.slf4j:slf4j-simple:1.7.36');
   // The parent POM holds the library versions of the release. 3.4 needs none of the libraries.
   const boms = libraries.length === 0 ? [] : [`org.apache.zookeeper:parent:${version}`];
   return resolveClasspath(artifacts, { boms, exclusions: ['jline:jline'] });
 }
 
-/** A release as a member for `startServers`, or as the argument of `become` in a rolling upgrade. */
+/**
+ * Returns the engine that runs an Apache release, for use as a member in `startServers` or as the target of a rolling
+ * upgrade.
+ */
 export async function resolveApacheEngine(version: string): Promise<Engine> {
   return { kind: 'apache', launcher: createApacheLauncher(await resolveApacheClasspath(version)) };
 }

@@ -1,14 +1,15 @@
 /**
- * Where Apache's releases differ in what tests see, so that a test asks the server that it found and expects accordingly.
- * Ours is of release 3.9.5. Each row: the first release with it in each line that has it, and the class that brought it.
+ * The behaviors that differ between Apache releases, so that a test can adapt its expectations to the installed server.
+ * The embedded server follows release 3.9.5. In each entry, `since` lists the first release with the change in each
+ * release line, and `by` names the Apache class that introduced it.
  */
 
 import { findPart } from './requirements.ts';
 
 const CHANGES = {
-  /** An event names the transaction that caused it; before, its zxid is -1. */
+  /** A watch event carries the zxid of the transaction that caused it. Earlier releases send -1. */
   zxidInEvents: { since: ['3.9.0'], by: 'WatchedEvent' },
-  /** exists asks for READ. */
+  /** `exists` requires the READ permission. */
   existsNeedsRead: { since: ['3.8.4', '3.9.2'], by: 'FinalRequestProcessor' },
   /** The events that setWatches replays require READ (CVE-2026-59739). Ours checks this too. */
   replayedEventsNeedRead: { since: ['3.8.7', '3.9.6'], by: 'DataTree' },
@@ -16,28 +17,31 @@ const CHANGES = {
   validatesQuotas: { since: ['3.8.8', '3.9.7'], by: 'PrepRequestProcessor' },
   /** A multiRead has limits (CVE-2026-100302). Ours has them too. */
   multiReadLimits: { since: ['3.8.8', '3.9.7'], by: 'FinalRequestProcessor' },
-  /** A create2 within a multi is answered with the stat, and flags that there are not spoil the whole multi. */
+  /** The reply to a create2 within a multi includes the stat, and invalid create flags make the whole multi fail. */
   create2InMulti: { since: ['3.8.2', '3.9.0'], by: 'MultiOperationRecord' },
-  /** A connection may watch one path in several ways; removing and checking knows them apart. */
+  /** A connection can have several watch modes on one path, and removeWatches and checkWatches distinguish them. */
   watchKinds: { since: ['3.9.0'], by: 'WatchStats' },
-  /** The refusal of a write that cannot be read has the zxid of the transaction before, and not one of its own. Ours has its own. */
+  /**
+   * The error reply to a write that cannot be deserialized carries the zxid of the previous transaction, instead of a
+   * new one. The embedded server assigns a new zxid.
+   */
   unreadableWithoutZxid: { since: ['3.9.0'], by: 'PrepRequestProcessor' },
-  /** A write that cannot be read has a line in the audit log, with what was read of it. */
+  /** A write that cannot be deserialized gets a line in the audit log, with the fields that could be read. */
   auditsUnreadable: { since: ['3.9.0'], by: 'ByteBufferRequestRecord' },
   /** A server deletes an empty last transaction log instead of refusing to start. */
   deletesEmptyLastLog: { since: ['3.9.3'], by: 'FileTxnLog' },
-  /** `snapshot` and `restore` of the AdminServer. */
+  /** The AdminServer has the `snapshot` and `restore` commands. */
   stateCommands: { since: ['3.9.0'], by: 'Commands' },
 } as const satisfies Readonly<Record<string, { readonly since: readonly string[]; readonly by: string }>>;
 
 export type ApacheChange = keyof typeof CHANGES;
 
-/** Whether the Apache server of this machine has it. */
+/** Whether the Apache server that is installed on this machine has the change. */
 export function apacheHas(change: ApacheChange): boolean {
   return releaseHas(findPart('zookeeper')?.version ?? '', change);
 }
 
-/** @param release such as `3.8.0`; what stands behind a dash does not count */
+/** @param release A version such as `3.8.0`. Any suffix after a dash is ignored. */
 export function releaseHas(release: string, change: ApacheChange): boolean {
   const { since } = CHANGES[change];
   const [line, patch] = placeOf(release);
@@ -45,7 +49,7 @@ export function releaseHas(release: string, change: ApacheChange): boolean {
   return firsts.some(([first, from]) => line === first && patch >= from) || firsts.every(([first]) => line > first);
 }
 
-/** The line as a number that grows, and the release within it. */
+/** Returns the release line (major and minor version) as one comparable number, and the patch version. */
 function placeOf(release: string): readonly [line: number, patch: number] {
   const [major = 0, minor = 0, patch = 0] = (release.split('-')[0] ?? '').split('.').map(Number);
   return [major * 1000 + minor, patch];

@@ -1,6 +1,6 @@
 /**
- * Real Apache ZooKeeper servers as child processes, from ZOOKEEPER_HOME or Debian's package.
- * In: configuration keys and Java properties. Out: a ServersHandle. Needs the parts `java` and `zookeeper`.
+ * Starts real Apache ZooKeeper servers as child processes, from ZOOKEEPER_HOME or Debian's package. Requires the test
+ * prerequisites `java` and `zookeeper`.
  */
 
 import { fileURLToPath } from 'node:url';
@@ -9,53 +9,59 @@ import { startServers, type MemberSpec, type ServersHandle } from './server-grou
 import type { Launcher } from './server-process.ts';
 
 export interface StandaloneOptions {
-  /** zoo.cfg keys over the defaults (tickTime 500, every four-letter word, no admin server). */
+  /**
+   * Settings for zoo.cfg that override the defaults (tickTime 500, all four-letter commands enabled, no AdminServer).
+   */
   readonly config?: Readonly<Record<string, string>>;
   /** Java options such as `-Dzookeeper.extendedTypesEnabled=true`. */
   readonly jvm?: readonly string[];
-  /** A data directory of the caller's; kept afterwards. */
+  /** A data directory that the caller owns. It is not deleted afterwards. */
   readonly dataDir?: string;
-  /** False: return when the process is started. */
+  /** If false, the start returns as soon as the process is running, without waiting until it serves clients. */
   readonly waitServing?: boolean;
 }
 
 export interface EnsembleOptions {
   readonly servers: number;
-  /** Observers on top of `servers`; they get the highest ids. */
+  /** The number of observers in addition to `servers`. They get the highest server ids. */
   readonly observers?: number;
   readonly config?: Readonly<Record<string, string>>;
   readonly jvm?: readonly string[];
-  /** One per server in id order; missing ones are temporary. */
+  /** The data directory of each server, in id order. Servers without one get a temporary directory. */
   readonly dataDirs?: readonly string[];
-  /** False: return when the processes are started, without a quorum. */
+  /** If false, the start returns as soon as the processes are running, without waiting for a quorum. */
   readonly waitServing?: boolean;
 }
 
-/** Java options that switch off zkCli's logging, with Debian's logger and with a release's. */
+/** JVM options that disable zkCli's logging, for both Debian's logging backend and that of an Apache release. */
 export const SILENT_LOGGING = [
   '-Dorg.slf4j.simpleLogger.defaultLogLevel=off',
   `-Dlogback.configurationFile=${fileURLToPath(new URL('silent-logback.xml', import.meta.url))}`,
 ];
 
-/** Options for a Java that lives for seconds, with ZooKeeper's classpath. An archive (java-classes.ts) that does not fit is passed over. */
+/**
+ * Returns options that speed up the start of a short-lived JVM with ZooKeeper's classpath. The JVM silently ignores a
+ * class data sharing archive that does not match.
+ */
 export function quickJava(): string[] {
   const archive = process.env['ZOOSCOPE_JAVA_CLASSES'];
   const shared = archive === undefined ? [] : [`-XX:SharedArchiveFile=${archive}`, '-Xlog:cds*=off'];
   return ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData', ...shared];
 }
 
-/** The command line of Apache's server, for startServers and mixed quorums. */
+/** Builds the command line of the installed Apache server, for `startServers` and mixed ensembles. */
 export const apacheLauncher: Launcher = (configFile, jvm) =>
   createApacheLauncher(requireParts('zookeeper').zookeeper.classpath)(configFile, jvm);
 
-/** The command line of the Apache server on this classpath. */
+/** Returns a launcher for the Apache server on the given classpath. */
 export function createApacheLauncher(classpath: string): Launcher {
   return (configFile, jvm) => ({
     command: requireParts('java').java.command,
     args: [
       '-Xmx256m',
       ...quickJava(),
-      // Debian logs through slf4j-simple, a release through logback or log4j; all to the console, which is the log file.
+      // Debian's package logs through slf4j-simple, and an Apache release through logback or log4j. All are configured
+      // to log to the console, which is redirected to the log file.
       '-Dorg.slf4j.simpleLogger.showDateTime=true',
       '-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS',
       `-Dlogback.configurationFile=${fileURLToPath(new URL('apache-logback.xml', import.meta.url))}`,
@@ -71,7 +77,7 @@ export function createApacheLauncher(classpath: string): Launcher {
   });
 }
 
-/** Starts one Apache ZooKeeper server standing alone. */
+/** Starts a standalone Apache ZooKeeper server. */
 export function startApacheStandalone(options: StandaloneOptions = {}): Promise<ServersHandle> {
   return startServers({
     ...commonSpec(options),
@@ -87,7 +93,7 @@ export function startApacheStandalone(options: StandaloneOptions = {}): Promise<
   });
 }
 
-/** Starts an Apache ZooKeeper ensemble and waits until every server serves. */
+/** Starts an Apache ZooKeeper ensemble and waits until every server serves clients. */
 export function startApacheEnsemble(options: EnsembleOptions): Promise<ServersHandle> {
   return startServers({
     ...commonSpec(options),
@@ -97,7 +103,7 @@ export function startApacheEnsemble(options: EnsembleOptions): Promise<ServersHa
   });
 }
 
-/** The same member over and over, then observers, each with its data directory. */
+/** Returns one copy of `member` for each voter and then each observer, each with its own data directory. */
 export function ensembleMembers(member: MemberSpec, options: EnsembleOptions): MemberSpec[] {
   const count = options.servers + (options.observers ?? 0);
   return Array.from({ length: count }, (_, index) => {
@@ -106,7 +112,7 @@ export function ensembleMembers(member: MemberSpec, options: EnsembleOptions): M
   });
 }
 
-/** The part of a group's description that options give directly. */
+/** Returns the fields of a server group's specification that come directly from the options. */
 export function commonSpec(options: StandaloneOptions | EnsembleOptions): {
   config: Readonly<Record<string, string>>;
   jvm: readonly string[];

@@ -1,6 +1,6 @@
 /**
- * A bastion: Debian's sshd on a free loopback port, with keys and configuration of its own in a temporary folder, and an
- * ssh configuration that names nothing else. So no test reads or changes anybody's ~/.ssh.
+ * An SSH bastion for tests: Debian's sshd on a free loopback port, with its own keys and configuration in a temporary
+ * folder. The client configuration refers only to that folder, so no test reads or changes the user's ~/.ssh.
  */
 
 import { execFileSync, spawn } from 'node:child_process';
@@ -13,11 +13,14 @@ import { requireParts } from './requirements.ts';
 
 export const PASSPHRASE = 'correct horse';
 
-/** A name of the ssh configuration, with what is special about it. */
+/** The settings of one Host entry in the ssh client configuration. */
 export interface HostEntry {
-  /** The key it logs in with: `plain` (any), `locked` (PASSPHRASE), `fenced` (no forwarding), `stranger` (not let in). */
+  /**
+   * The key to log in with: `plain` has no restrictions, `locked` needs BASTION_KEY_PASSPHRASE, `fenced` may not
+   * forward ports, and `stranger` is not authorized.
+   */
   readonly key?: 'plain' | 'locked' | 'fenced' | 'stranger';
-  /** What known_hosts says: the right key, nothing, or another key. */
+  /** What known_hosts contains for this host: the correct key, no key, or a different key. */
   readonly known?: 'right' | 'nothing' | 'other';
   readonly port?: number;
   readonly more?: readonly string[];
@@ -26,20 +29,20 @@ export interface HostEntry {
 export interface BastionServer {
   readonly folder: string;
   readonly port: number;
-  /** For ZOOSCOPE_SSH_CONFIG. */
+  /** The path of the ssh client configuration, for use as ZOOSCOPE_SSH_CONFIG. */
   readonly configFile: string;
-  /** The host key's fingerprint, as ssh-keygen writes it. */
+  /** The fingerprint of the host key, as ssh-keygen prints it. */
   readonly fingerprint: string;
-  /** Adds a host to the configuration. @returns the name */
+  /** Adds a Host entry to the ssh client configuration, and returns its name. */
   host(name: string, entry?: HostEntry): string;
   knownHosts(name: string): string;
-  /** How often somebody was let in. */
+  /** Returns the number of successful logins so far. */
   logins(): number;
   log(): string;
   stop(): Promise<void>;
 }
 
-/** @param more lines of its sshd_config */
+/** @param more Additional lines for sshd_config. */
 export async function startBastion(...more: readonly string[]): Promise<BastionServer> {
   const { sshd } = requireParts('sshd');
   const folder = mkdtempSync(join(tmpdir(), 'bastion-'));
@@ -70,7 +73,7 @@ export async function startBastion(...more: readonly string[]): Promise<BastionS
       ...more,
     ].join('\n'),
   );
-  // sshd as root wants this folder, which Debian's service makes when it starts.
+  // When run as root, sshd requires this directory. Debian's service normally creates it at startup.
   if (userInfo().uid === 0) mkdirSync('/run/sshd', { recursive: true, mode: 0o755 });
   const logFile = join(folder, 'log');
   const child = spawn(sshd.command, ['-D', '-f', join(folder, 'sshd_config'), '-E', logFile], { stdio: 'ignore' });

@@ -1,6 +1,6 @@
 /**
- * Certificates for tests, made by the openssl command: an authority and what it signs. Needs the part `openssl`.
- * Out: files in a temporary directory that goes with the test process, and their texts.
+ * Creates a CA and certificates for tests with the openssl command. The files are in a temporary directory that is
+ * removed when the test process exits. Requires the test prerequisite `openssl`.
  */
 
 import { execFileSync } from 'node:child_process';
@@ -10,12 +10,12 @@ import { temporaryDirectory } from './process-guard.ts';
 import { requireParts } from './requirements.ts';
 
 export interface Certificate {
-  /** PEM texts. */
+  /** The private key and the certificate as PEM text. */
   readonly key: string;
   readonly certificate: string;
   readonly keyFile: string;
   readonly certificateFile: string;
-  /** The key and the certificate in one file, as a PEM key store has them. */
+  /** A file that contains both the key and the certificate, as a PEM key store does. */
   readonly pemFile: string;
 }
 
@@ -33,25 +33,31 @@ const KEY_TYPES = {
 export type KeyType = keyof typeof KEY_TYPES;
 
 export interface IssueOptions {
-  /** OpenSSL's form, such as `/O=Test/CN=alice`; `+` joins parts of one name. */
+  /** The subject in OpenSSL's format, such as `/O=Test/CN=alice`. A `+` joins the attributes of a multi-valued RDN. */
   readonly subject: string;
-  /** Which kinds of text the name may be written in: `utf8only`, `nombstr`, `default`, or a number. */
+  /**
+   * OpenSSL's string_mask, which selects the ASN.1 string types for the subject: `utf8only`, `nombstr`, `default`, or a
+   * number.
+   */
   readonly stringMask?: string;
-  /** subjectAltName */
+  /** The value of the subjectAltName extension. */
   readonly names?: string;
-  /** In days from now; below 0: it has run out. */
+  /** The validity period in days from now. A negative value creates an expired certificate. */
   readonly days?: number;
-  /** extendedKeyUsage */
+  /** The value of the extendedKeyUsage extension. */
   readonly usage?: string;
-  /** Protects the key. */
+  /** The password that encrypts the private key. */
   readonly password?: string;
   /** The default is P-256. */
   readonly keyType?: KeyType;
   /** Options of `openssl x509` for the signature. */
   readonly signature?: readonly string[];
-  /** It may sign others itself. */
+  /** Whether the certificate is a CA certificate, which may sign others. */
   readonly signs?: boolean;
-  /** Its first day, such as `20990101`, in place of today; `days` count for nothing then, it lasts a year. */
+  /**
+   * The first day of validity, such as `20990101`, instead of today. The certificate is then valid for one year, and
+   * `days` is ignored.
+   */
   readonly from?: string;
 }
 
@@ -60,7 +66,7 @@ export class Authority {
   readonly own: Certificate;
   #count = 0;
 
-  /** @param above who has signed its certificate; left out: it has itself */
+  /** @param parent The CA that signs this CA's certificate. Without it, the certificate is self-signed. */
   constructor(subject = '/O=Zooscope tests/CN=Authority', above?: Authority, keyType: KeyType = 'P-256') {
     this.directory = temporaryDirectory('zooscope-tls-');
     this.own =
@@ -69,12 +75,12 @@ export class Authority {
         : above.issue({ subject, signs: true, keyType });
   }
 
-  /** A certificate that the authority signs. */
+  /** Creates a certificate that is signed by this CA. */
   issue(options: IssueOptions): Certificate {
     return this.#make(options, this.own);
   }
 
-  /** Runs openssl in the authority's directory. */
+  /** Runs openssl in the CA's directory. */
   openssl(args: readonly string[], input = ''): string {
     const { command } = requireParts('openssl').openssl;
     return execFileSync(command, args, {
@@ -85,7 +91,7 @@ export class Authority {
     });
   }
 
-  /** Runs the keytool that belongs to Java. */
+  /** Runs the keytool of the Java installation. */
   keytool(args: readonly string[]): void {
     const { command } = requireParts('java').java;
     execFileSync(command.replace(/java([^/\\]*)$/, 'keytool$1'), args, {
@@ -94,14 +100,18 @@ export class Authority {
     });
   }
 
-  /** A file of the authority's directory. */
+  /** Returns the path of a file in the CA's directory, and writes `text` to it if given. */
   file(name: string, text?: string): string {
     const path = join(this.directory, name);
     if (text !== undefined) writeFileSync(path, text);
     return path;
   }
 
-  /** A PKCS#12 file: with a key, or with certificates alone. @param more options of `openssl pkcs12` */
+  /**
+   * Creates a PKCS#12 file with a key and its certificate, or with certificates only, and returns its path.
+   *
+   * @param more Additional options for `openssl pkcs12`.
+   */
   pkcs12(of: Certificate, password: string, what: 'key' | 'certificates', more: readonly string[] = []): string {
     this.#count++;
     const file = this.file(`store-${this.#count}.p12`);
@@ -184,7 +194,7 @@ export class Authority {
     return { key, certificate, keyFile, certificateFile, pemFile };
   }
 
-  /** `openssl x509` begins every certificate today. */
+  /** Signs with `openssl ca`, because `openssl x509` always starts the validity period today. */
   #signFrom(
     day: string,
     signer: Certificate,

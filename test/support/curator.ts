@@ -1,8 +1,8 @@
-/** Apache Curator's recipes in one Java process: `CuratorClients.java`, run from its source. */
+/** Runs Apache Curator's recipes in one Java process, which is started from the source file CuratorClients.java. */
 
 import { startJavaProgram, type JavaProgram } from './java-program.ts';
 
-/** It is asked what to do, by which client, at which path. */
+/** A Java process whose commands each name an action, the client that performs it, and a path. */
 export type Curator = JavaProgram;
 
 export const startCurator = (connectString: string): Curator => startJavaProgram('CuratorClients.java', connectString);

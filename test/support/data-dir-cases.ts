@@ -1,4 +1,7 @@
-/** Damaged data directories, each with the expected verdict. A unit test checks `inspect`, and an interop test Apache. */
+/**
+ * Damaged data directories, each with the expected verdict. A unit test checks the verdicts against `inspect`, and an
+ * interop test checks them against Apache's server.
+ */
 
 import { gzipSync } from 'node:zlib';
 import {
@@ -14,7 +17,10 @@ import {
 export interface DataDirCase {
   readonly title: string;
   readonly damage: (files: MemberFiles) => void;
-  /** `starts` or `fails`, the confidence, the reasons of the problems, and after `>` the remedies. */
+  /**
+   * The expected verdict as text: `starts` or `fails`, then the confidence, then the reasons of the problems, and after
+   * `>` the remedies.
+   */
   readonly expected: string;
   /** The result depends on the release or on jute.maxbuffer, so a server with default settings may differ. */
   readonly varies?: true;

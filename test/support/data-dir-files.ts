@@ -9,7 +9,7 @@ import { encodeTransaction } from '../../src/server/txn/transaction-codec.ts';
 import type { Transaction, TxnBody } from '../../src/server/txn/transaction.ts';
 import { OPEN_ACL } from '../../src/core/model/acl.ts';
 
-/** A zxid of epoch 1. */
+/** Returns the zxid with this counter in epoch 1. */
 export const zxidAt = (counter: number): bigint => 0x1_0000_0000n + BigInt(counter);
 export const LOGS = ['log.100000001', 'log.100000011', 'log.100000021'] as const;
 export const SNAPSHOTS = ['snapshot.0', 'snapshot.100000010'] as const;
@@ -26,7 +26,10 @@ export const createBody = (path: string, bytes = 600): TxnBody => ({
   parentCVersion: -1,
 });
 
-/** Our encoder refuses a check outside a multi, which Apache's servers before 3.8.5 write. It is a delete with a version. */
+/**
+ * Also encodes a check outside a multi, which Apache's servers before 3.8.5 write but the regular encoder rejects. A
+ * check has the layout of a delete followed by a version.
+ */
 function encodeAnyTransaction({ header, body, digest }: Transaction): Uint8Array {
   if (body.type !== 13) return encodeTransaction({ header, body, digest });
   const deletion = encodeTransaction({
@@ -39,11 +42,11 @@ function encodeAnyTransaction({ header, body, digest }: Transaction): Uint8Array
   return bytes;
 }
 
-/** A log with preallocated zeros behind its entries. */
+/** Encodes a transaction log with preallocated zeros after its entries. */
 export const encodeLog = (txns: readonly Transaction[], zeros = 200_000): Buffer =>
   Buffer.concat([logHeader(), ...txns.map((txn) => logEntry(encodeAnyTransaction(txn))), Buffer.alloc(zeros)]);
 
-/** A log of another ensemble. */
+/** Encodes a transaction log that belongs to another ensemble. */
 export const encodeForeignLog = (firstZxid: bigint, count: number, atMs = START_MS + 5): Buffer =>
   encodeLog(
     Array.from({ length: count }, (_, index) => ({
@@ -53,14 +56,17 @@ export const encodeForeignLog = (firstZxid: bigint, count: number, atMs = START_
     })),
   );
 
-/** Three logs of 16 transactions, which create /app and its children, and a snapshot before each of the first two. */
+/**
+ * A data directory with three logs of 16 transactions each, which create /app and its children. A snapshot precedes
+ * each of the first two logs.
+ */
 export class MemberFiles {
   readonly dataDir: string;
   readonly txns: Transaction[] = [];
   readonly #database: ZkDatabase;
   readonly #hasDigests: boolean;
 
-  /** @param hasDigests false for the format of 3.4 and 3.5 */
+  /** @param hasDigests False writes the format of ZooKeeper 3.4 and 3.5. */
   constructor(dataDir: string, hasDigests = true) {
     this.dataDir = dataDir;
     this.#hasDigests = hasDigests;
@@ -83,7 +89,7 @@ export class MemberFiles {
     return this.#database.tree.children('/app')?.length ?? 0;
   }
 
-  /** Names are relative to version-2. */
+  /** Returns the full path for a name that is relative to the version-2 directory. */
   pathOf(name: string): string {
     return join(this.dataDir, 'version-2', name);
   }
@@ -116,7 +122,7 @@ export class MemberFiles {
     this.write(LOGS[2], encodeLog(this.txns.slice(2 * TXNS_PER_LOG)));
   }
 
-  /** A snapshot of the current state. */
+  /** Encodes a snapshot of the current state. */
   encodeSnapshot(): Buffer {
     return Buffer.concat([...snapshotChunks(this.#database.snapshot())]);
   }

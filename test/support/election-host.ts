@@ -1,6 +1,6 @@
 /**
- * Our election machine as a process of its own would run it, on real sockets and the real clock: takes part in an
- * ensemble's elections and does nothing else. In: a membership and an id. Out: outcomes, and what the others said.
+ * Runs the embedded server's election state machine on real sockets and the real clock. It takes part in an ensemble's
+ * elections and does nothing else. It records the outcomes and the notifications from the other servers.
  */
 
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
@@ -24,16 +24,16 @@ export interface ElectionHost {
   readonly peer: ElectionPeer;
   readonly outcomes: readonly Outcome[];
   readonly logged: readonly string[];
-  /** What came on connections that this server opened. */
+  /** The notifications that arrived on connections that this server opened. */
   readonly heard: readonly Notification[];
   look(standing: Standing): void;
-  /** Resolves with the outcome of the look that is under way. */
+  /** Resolves with the outcome of the election that was started last. */
   outcome(timeoutMs?: number): Promise<Outcome>;
   close(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-/** Listens on its election port; `look` begins. */
+/** Starts listening on the election port. Call `startElection` to take part in an election. */
 export async function startElectionHost(options: ElectionHostOptions): Promise<ElectionHost> {
   const { sid, membership } = options;
   const own = membership.members.get(sid)?.addresses[0];

@@ -1,6 +1,7 @@
 /**
- * Our own server as child processes, behind the same handle as Apache's, and the list of topologies that one body
- * of client tests runs over. Needs a build: the entry is out/main/server.js (ZOOSCOPE_SERVER names another).
+ * Starts the embedded server as child processes, with the same handle as Apache's servers, and lists the topologies
+ * that the shared client tests run against. Requires a build.
+ *
  * Command line: node out/main/server.js [-Dname=value ...] <zoo.cfg>
  */
 
@@ -22,12 +23,12 @@ import type { Engine, Launcher } from './server-process.ts';
 export type { ServersHandle } from './server-group.ts';
 export type { ServerHandle } from './server-process.ts';
 
-/** The built server entry. */
+/** Returns the path of the built server's entry point. The environment variable ZOOSCOPE_SERVER overrides it. */
 export function embeddedEntry(): string {
   return process.env['ZOOSCOPE_SERVER'] ?? fileURLToPath(new URL('../../out/main/server.js', import.meta.url));
 }
 
-/** The command line of our own server; of the Java options only `-Dname=value` are passed on. */
+/** Builds the command line of the embedded server. Only the JVM options of the form `-Dname=value` are passed on. */
 export const embeddedLauncher: Launcher = (configFile, jvm) => {
   const entry = embeddedEntry();
   if (!existsSync(entry)) throw new Error(`${entry} is not there: build the app first (npm run build)`);
@@ -37,7 +38,7 @@ export const embeddedLauncher: Launcher = (configFile, jvm) => {
   };
 };
 
-/** Starts one embedded server standing alone. */
+/** Starts a standalone embedded server. */
 export function startEmbeddedStandalone(options: StandaloneOptions = {}): Promise<ServersHandle> {
   return startServers({
     ...commonSpec(options),
@@ -53,7 +54,7 @@ export function startEmbeddedStandalone(options: StandaloneOptions = {}): Promis
   });
 }
 
-/** Starts an ensemble of embedded servers and waits until every server serves. */
+/** Starts an ensemble of embedded servers and waits until every server serves clients. */
 export function startEmbeddedEnsemble(options: EnsembleOptions): Promise<ServersHandle> {
   return startServers({
     ...commonSpec(options),
@@ -63,13 +64,13 @@ export function startEmbeddedEnsemble(options: EnsembleOptions): Promise<Servers
   });
 }
 
-/** Both engines, for members that change theirs. */
+/** The Apache and the embedded implementation by kind, for tests that switch a server from one to the other. */
 export const engines: Readonly<Record<Engine['kind'], Engine>> = {
   apache: { kind: 'apache', launcher: apacheLauncher },
   embedded: { kind: 'embedded', launcher: embeddedLauncher },
 };
 
-/** Starts a quorum made of both, in id order. */
+/** Starts an ensemble that mixes Apache and embedded servers. `kinds` lists them in server id order. */
 export function startMixedEnsemble(
   kinds: readonly Engine['kind'][],
   options: Omit<EnsembleOptions, 'servers' | 'observers'> = {},
@@ -85,7 +86,7 @@ export function startMixedEnsemble(
   });
 }
 
-/** Starts a quorum made of both, in id order, and an observer behind them. */
+/** Starts an ensemble of the given voters, in server id order, and one observer with the highest id. */
 export function startObservedEnsemble(
   voters: readonly Engine['kind'][],
   observer: Engine['kind'],
@@ -106,14 +107,14 @@ export interface TopologyOptions {
 
 export interface Topology {
   readonly name: string;
-  /** For describeWith. */
+  /** The test prerequisites of this topology, to be passed to `describeWithPrerequisites`. */
   readonly parts: readonly PartName[];
   readonly kind: 'apache' | 'embedded';
   readonly serverCount: number;
   start(options?: TopologyOptions): Promise<ServersHandle>;
 }
 
-/** What one body of client tests runs over. */
+/** The server setups that the shared client tests run against. */
 export const topologies: readonly Topology[] = [
   {
     name: 'Apache standalone',

@@ -4,7 +4,7 @@ import type { AnyTransferWork, TransferAction, TransferItem, TransferJob } from 
 
 const taking = { ephemerals: false, acl: true };
 
-/** A job in the middle of its work. */
+/** Returns a transfer job that is in progress. */
 export function fakeJob(jobId: string, work: AnyTransferWork, change: Partial<TransferJob> = {}): TransferJob {
   return {
     jobId,
@@ -49,7 +49,7 @@ const ended = {
   at: null,
 } as const;
 
-/** The list as a person might find it. */
+/** Returns a typical job list, with a running, an interrupted and two finished jobs. */
 export function fakeJobs(): TransferJob[] {
   const exportWork: AnyTransferWork = {
     kind: 'export',
@@ -138,7 +138,7 @@ const item = (path: string, action: TransferAction, change: Partial<TransferItem
   ...change,
 });
 
-/** What a job tells of its nodes. */
+/** Returns the per-znode results that the job reports. */
 export function fakeItems(job: TransferJob): TransferItem[] {
   if (job.work.kind === 'compare' || job.dryRun) {
     return [

@@ -1,4 +1,4 @@
-/** An in-memory tree of znodes for unit tests of the view. */
+/** An in-memory tree of znodes for unit tests of the UI. */
 
 import type { RowStat } from '../../src/app/contract/nodes.ts';
 import type { InferOutput } from 'valibot';
@@ -11,9 +11,9 @@ export interface FakeNode {
   acl: Acl[];
   stat: Stat;
   readonly children: Map<string, FakeNode>;
-  /** This session may not read it. */
+  /** Whether the session lacks permission to read this znode. */
   locked: boolean;
-  /** Listing it fails with this code. */
+  /** The error code with which listing the children of this znode fails, or null if it succeeds. */
   failsWith: string | null;
 }
 
@@ -53,7 +53,7 @@ export class FakeTree {
     return node;
   }
 
-  /** Makes a node and any missing parents. */
+  /** Creates a znode and any missing parents. */
   put(path: string, data: string | Uint8Array<ArrayBuffer> | null = null, owner = 0n): FakeNode {
     const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : data;
     const parent = parentPath(path);
@@ -103,7 +103,10 @@ export class FakeTree {
     return { stat: node.stat, locked: node.locked, error: null };
   }
 
-  /** The names of a node's children as a jute vector, in no order, as a server gives them. */
+  /**
+   * Encodes the names of a znode's children as a jute vector. The names are shuffled, because a server returns them in
+   * no particular order.
+   */
   vectorOf(node: FakeNode): Uint8Array<ArrayBuffer> {
     const names = [...node.children.keys()].map((name) => new TextEncoder().encode(name));
     const shuffled = names.map((_, i) => names[(i * 7919) % names.length] as Uint8Array<ArrayBuffer>);

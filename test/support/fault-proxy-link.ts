@@ -1,6 +1,6 @@
 /**
- * One proxied connection: two lanes, each a queue of bytes with a due time, and the two sockets they run between.
- * Must hold: order within a lane is kept, the end of a stream comes after its bytes, destroy() leaves no timer.
+ * One proxied connection: two sockets, and for each direction a queue of chunks with a delivery time. Each queue keeps
+ * its order, the end of a stream is delivered after its data, and `destroy()` leaves no timer running.
  */
 
 import { connect, type Socket } from 'node:net';
@@ -13,7 +13,7 @@ export interface LinkSettings {
 
 const queuedBytesMax = 8 * 1024 * 1024;
 
-/** One client connection and, once asked for, its connection to the server. */
+/** One client connection and, after `connectUpstream`, the matching connection to the server. */
 export class ProxyLink {
   readonly #client: Socket;
   readonly #lanes: { readonly toServer: Lane; readonly toClient: Lane };
@@ -38,7 +38,7 @@ export class ProxyLink {
     this.#watch(client);
   }
 
-  /** Connects to the server and lets what the client already sent flow. */
+  /** Connects to the server and forwards the data that the client has already sent. */
   connectUpstream(upstream: { readonly host: string; readonly port: number }): void {
     if (this.#server !== undefined || this.#destroyed) return;
     const server = connect({ ...upstream, noDelay: true, allowHalfOpen: true });
@@ -48,24 +48,24 @@ export class ProxyLink {
     server.once('connect', () => this.#lanes.toServer.writeTo(server));
   }
 
-  /** Keeps back what flows in this direction. */
+  /** Queues all data in this direction instead of forwarding it. */
   hold(direction: FaultDirection): void {
     this.#lanes[direction].hold();
   }
 
-  /** Lets both directions flow again, connecting first where that was never done. */
+  /** Resumes forwarding in both directions. Connects to the server first if the link is not connected yet. */
   release(upstream: { readonly host: string; readonly port: number }): void {
     this.connectUpstream(upstream);
     this.#lanes.toServer.release();
     this.#lanes.toClient.release();
   }
 
-  /** Writes bytes at once, past the queue. */
+  /** Writes the bytes immediately, bypassing the queue. */
   inject(bytes: Uint8Array, direction: FaultDirection): void {
     this.#lanes[direction].inject(bytes);
   }
 
-  /** Ends both connections with a reset; resolves when they are gone. */
+  /** Resets both connections, and resolves when they are closed. */
   async destroy(): Promise<void> {
     if (this.#destroyed) return;
     this.#destroyed = true;
@@ -76,7 +76,8 @@ export class ProxyLink {
   }
 
   #watch(socket: Socket): void {
-    // A reset of one side goes on to the other, unless the lane towards it is held: then nobody hears of it.
+    // A reset on one side is forwarded to the other side, unless that direction is on hold. In that case the other side
+    // is not notified.
     socket.on('error', () => {});
     socket.once('close', (hadError) => {
       const lane = socket === this.#client ? this.#lanes.toServer : this.#lanes.toClient;
@@ -142,7 +143,7 @@ class Lane {
 
   release(): void {
     this.held = false;
-    // Latency is over as well: whatever waited may go on now.
+    // Releasing also ends the latency, so all queued chunks are due immediately.
     for (const [index, piece] of this.#queue.entries()) this.#queue[index] = { bytes: piece.bytes, dueAt: 0 };
     clearTimeout(this.#timer);
     this.#timer = undefined;
@@ -166,7 +167,7 @@ class Lane {
   #enqueue(bytes: Buffer | 'end'): void {
     if (this.#stopped) return;
     const dueAt = performance.now() + this.#settings.latencyMs[this.#direction];
-    // A latency lowered meanwhile must not let later bytes overtake.
+    // Later bytes must not overtake earlier ones if the latency has been lowered in between.
     const previous = this.#queue.at(-1);
     this.#queue.push({ bytes, dueAt: Math.max(dueAt, previous?.dueAt ?? 0) });
     this.#pump();
@@ -219,7 +220,7 @@ function resetSocket(socket: Socket): Promise<void> {
   return new Promise((resolve) => {
     if (socket.closed) return resolve();
     socket.once('close', () => resolve());
-    // A socket that was ended already waits for ever with a reset.
+    // Resetting a socket that has already been ended never completes, so destroy it instead.
     if (socket.connecting || socket.writableEnded) socket.destroy();
     else socket.resetAndDestroy();
   });

@@ -1,8 +1,9 @@
 /**
- * A TCP proxy in front of one server that misbehaves on request: delay, cut, refusal, silence, garbage, tiny writes.
- * In: commands, each in force when the call returns (or its promise resolves). Out: a port to connect to, counters.
- * Must hold: nothing is random; bytes that are held back are never lost or reordered, only late, as on a real
- * network; after close() no timer, socket or listener is left.
+ * A TCP proxy in front of one server that injects faults on request: latency, dropped or refused connections, silence,
+ * garbage and tiny writes. Each fault is in effect when its call returns or its promise resolves.
+ *
+ * The proxy uses no randomness. As on a real network, bytes that are held back arrive late, but are never lost or
+ * reordered. `close()` leaves no timer, socket or listener behind.
  */
 
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
@@ -10,17 +11,20 @@ import { ProxyLink, type LinkSettings } from './fault-proxy-link.ts';
 
 export type FaultDirection = 'toServer' | 'toClient';
 
-/** What happens to a new connection: see the FaultProxy method of the same name. */
+/**
+ * How the proxy treats a new connection. `forward` is normal operation, and the other modes are described at the
+ * FaultProxy methods of the same name.
+ */
 export type AdmissionMode = 'forward' | 'refuse' | 'reset' | 'halfOpen';
 
 export interface FaultProxyCounters {
-  /** Connections accepted since the start, in any mode. */
+  /** The number of connections accepted since the start, in any mode. */
   readonly accepted: number;
-  /** Connections open now. */
+  /** The number of connections that are currently open. */
   readonly open: number;
-  /** Bytes passed on to the server. */
+  /** The number of bytes forwarded to the server. */
   readonly bytesToServer: number;
-  /** Bytes passed on to the client, garbage included. */
+  /** The number of bytes forwarded to the client, including injected bytes. */
   readonly bytesToClient: number;
 }
 
@@ -28,28 +32,35 @@ export interface FaultProxy {
   readonly host: string;
   readonly port: number;
   readonly connectString: string;
-  /** Where new connections are forwarded to; existing ones stay where they are. */
+  /** Sets the server that new connections are forwarded to. Existing connections are not affected. */
   setUpstream(host: string, port: number): void;
-  /** Delays every byte that arrives from now on: the same each way, or one value per direction. */
+  /** Delays every byte that arrives from now on, by the same time in both directions or by a separate time for each. */
   setLatency(ms: number | { readonly toServerMs?: number; readonly toClientMs?: number }): void;
-  /** Passes on at most this many bytes per write, with a pause between writes; undefined ends it. */
+  /** Forwards at most `bytes` bytes per write, with a pause between writes. Passing undefined disables chunking. */
   setChunking(chunking: { readonly bytes: number; readonly pauseMs?: number } | undefined): void;
-  /** Destroys every connection now, with a reset where the system allows. Returns how many. */
+  /**
+   * Destroys all connections immediately, with a TCP reset if the system allows it. Returns the number of connections.
+   */
   cut(): number;
-  /** Stops listening: new connections get ECONNREFUSED. */
+  /** Stops listening, so that new connections fail with ECONNREFUSED. */
   refuse(): Promise<void>;
-  /** Accepts new connections and destroys them at once. */
+  /** Accepts new connections and resets them immediately. */
   reset(): Promise<void>;
-  /** Accepts new connections and stays silent: nothing is forwarded, nothing is closed. */
+  /** Accepts new connections, but neither forwards their data nor closes them. */
   halfOpen(): Promise<void>;
-  /** Swallows what existing connections send, in one direction or both, without closing anything. */
+  /** Holds back the data of existing connections, in one or both directions, without closing them. */
   blackhole(direction?: FaultDirection | 'both'): void;
-  /** Back to plain forwarding: held bytes go on, half-open connections get connected, latency and chunking end. */
+  /**
+   * Restores normal forwarding. Held bytes are delivered, half-open connections are connected, and latency and chunking
+   * are disabled.
+   */
   heal(): Promise<void>;
-  /** Writes bytes to the peer of every open connection at once, ahead of anything held back. Returns how many. */
+  /**
+   * Writes the bytes to every open connection immediately, ahead of any held data. Returns the number of connections.
+   */
   inject(bytes: Uint8Array, direction?: FaultDirection): number;
   counters(): FaultProxyCounters;
-  /** Resolves when the number of connections accepted since the start reaches this. */
+  /** Resolves when the number of connections accepted since the start reaches `count`. */
   whenAccepted(count: number, timeoutMs?: number): Promise<void>;
   close(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
@@ -64,7 +75,7 @@ interface ProxyState {
 
 const host = '127.0.0.1';
 
-/** Starts a proxy to one upstream, plain forwarding until told otherwise. */
+/** Starts a proxy to one upstream server. It forwards normally until a fault is injected. */
 export async function startFaultProxy(upstream: {
   readonly host?: string;
   readonly port: number;

@@ -8,12 +8,15 @@ import { DataDir } from '../../src/features/data-dir/core/data-dir.ts';
 
 export const watch = { signal: new AbortController().signal };
 
-/** @param home the folder for indexes */
+/** @param home The folder in which indexes are stored. */
 export async function openDataDir(home: string, path: string): Promise<DataDir> {
   return DataDir.open(await appDataDisk(home).open(path, watch.signal), watch.signal);
 }
 
-/** Writes a zoo.cfg into a dataDir. A subfolder `logs` becomes the dataLogDir. @returns its path */
+/**
+ * Writes a zoo.cfg into a data directory, and returns the path of the file. If a subfolder `logs` exists, it becomes
+ * the dataLogDir.
+ */
 export function writeZooCfg(dataDir: string, ...more: readonly string[]): string {
   const logs = join(dataDir, 'logs');
   const lines = [`dataDir=${dataDir}`, ...(existsSync(logs) ? [`dataLogDir=${logs}`] : []), ...more];
@@ -22,7 +25,7 @@ export function writeZooCfg(dataDir: string, ...more: readonly string[]): string
   return file;
 }
 
-/** In the form of DataDirCase.expected. */
+/** Formats the result of an inspection in the form of DataDirCase.expected. */
 export function summariseVerdict({ starts, confidence, problems, remedies }: Inspection): string {
   const words = [starts ? 'starts' : 'fails', confidence, ...problems.map(({ reason }) => reason)];
   return [...words, ...(remedies.length === 0 ? [] : ['>', ...remedies])].join(' ');

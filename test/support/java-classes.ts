@@ -1,6 +1,7 @@
 /**
- * Before a suite with CI=true: the classes that a leader has loaded are kept in an archive, from which the suite's
- * hundreds of servers map them. That spares each a quarter of its start; for a single file it is not worth the making.
+ * Global setup for runs with CI=true. It saves the classes that a leader has loaded in a class data sharing archive,
+ * which the suite's hundreds of Apache servers then map. That saves a quarter of each server's start time, but does not
+ * pay off for a single test file.
  */
 
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** A Java program of this folder, run from its source: it reads lines, and answers each with one that begins with `= `. */
+/**
+ * Runs a Java program of this folder from its source file. The program reads command lines, and replies to each with a
+ * line that starts with `= `.
+ */
 
 import { spawn } from 'node:child_process';
 import { delimiter } from 'node:path';
@@ -8,12 +11,17 @@ import { guardProcess } from './process-guard.ts';
 import { requireParts } from './requirements.ts';
 
 export interface JavaProgram {
-  /** One at a time. @returns the words of the answer @throws where the process has ended */
+  /**
+   * Sends one command. Calls must not overlap.
+   *
+   * @returns The space-separated fields of the reply.
+   * @throws Error if the process has exited.
+   */
   ask(...words: string[]): Promise<string[]>;
   kill(): void;
 }
 
-/** With Curator and ZooKeeper on its classpath, behind `jars`. */
+/** Starts the program with `jars`, Curator and ZooKeeper on its classpath, in that order. */
 export function startJavaProgram(file: string, connectString: string, ...jars: string[]): JavaProgram {
   const { java, zookeeper, curator } = requireParts('java', 'zookeeper', 'curator');
   const source = fileURLToPath(new URL(file, import.meta.url));

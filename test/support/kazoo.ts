@@ -1,7 +1,8 @@
 /**
- * kazoo (Python) as another ZooKeeper client: a genuine second opinion, and the one who changes things meanwhile.
- * In: operations or short Python scripts. Out: JSON. Needs the part `kazoo`.
- * Must hold: the Python process ends with the test process (it reads our pipe until it closes).
+ * Drives kazoo, a Python ZooKeeper client, over a JSON pipe. Tests use it as an independent check of results, and as
+ * another client that makes concurrent changes. Requires the test prerequisite `kazoo`.
+ *
+ * The Python process exits with the test process, because it reads the pipe until the pipe closes.
  */
 
 import { spawn } from 'node:child_process';
@@ -13,7 +14,7 @@ import { requireParts } from './requirements.ts';
 
 const driverFile = fileURLToPath(new URL('kazoo_driver.py', import.meta.url));
 
-/** What JSON carries, and bytes. */
+/** A value that can be passed to or from kazoo: any JSON value, or bytes. */
 export type KazooValue =
   | null
   | boolean
@@ -29,7 +30,7 @@ export interface KazooAcl {
   readonly id: string;
 }
 
-/** A node's stat; 64-bit values are decimal strings. */
+/** The stat of a znode. 64-bit values are decimal strings. */
 export interface KazooStat {
   readonly czxid: string;
   readonly mzxid: string;
@@ -50,7 +51,7 @@ export interface KazooEvent {
   readonly path: string;
 }
 
-/** A failure on the Python side; `kazooType` is the exception's class, such as `NoNodeError`. */
+/** An exception that was raised in the Python process. `kazooType` is its class name, such as `NoNodeError`. */
 export class KazooError extends Error {
   readonly kazooType: string;
 
@@ -62,7 +63,7 @@ export class KazooError extends Error {
 }
 
 export interface KazooStartOptions {
-  /** Session timeout. */
+  /** The session timeout. */
   readonly timeoutSeconds?: number;
   /** Pairs of scheme and credential, such as `['digest', 'bob:bobsecret']`. */
   readonly auth?: readonly (readonly [string, string])[];
@@ -73,26 +74,29 @@ export interface KazooCreateOptions {
   readonly acl?: readonly KazooAcl[];
   readonly ephemeral?: boolean;
   readonly sequence?: boolean;
-  /** Creates missing parents. */
+  /** Whether to create missing parent znodes. */
   readonly makepath?: boolean;
 }
 
 export interface KazooClient {
   readonly sessionId: bigint;
-  /** The path that came to be. */
+  /** Creates a znode and returns its actual path. */
   create(path: string, data?: string | Uint8Array, options?: KazooCreateOptions): Promise<string>;
   set(path: string, data: string | Uint8Array, version?: number): Promise<KazooStat>;
   delete(path: string, options?: { readonly version?: number; readonly recursive?: boolean }): Promise<void>;
   get(path: string): Promise<{ data: Buffer; stat: KazooStat }>;
-  /** Sorted by code unit. */
+  /** Returns the names of the children, sorted by code unit. */
   children(path: string): Promise<string[]>;
   exists(path: string): Promise<KazooStat | null>;
   getAcl(path: string): Promise<{ acl: KazooAcl[]; stat: KazooStat }>;
   setAcl(path: string, acl: readonly KazooAcl[], version?: number): Promise<KazooStat>;
-  /** Sets a one-shot watch; what fires goes to `events`. */
+  /** Sets a one-time watch. Its event is appended to `events`. */
   watch(path: string, kind: 'data' | 'exists' | 'children'): Promise<void>;
   readonly events: readonly KazooEvent[];
-  /** Runs Python with `zk`, `args` and what earlier scripts left; gives back its variable `result`. */
+  /**
+   * Runs a Python script and returns the value of its variable `result`. The script can use `zk`, `args` and the
+   * variables of earlier scripts.
+   */
   run(script: string, args?: KazooValue): Promise<unknown>;
   /** Closes the session and ends the process. */
   close(): Promise<void>;
@@ -102,8 +106,8 @@ export interface KazooClient {
 }
 
 /**
- * Runs a short Python script once, with `KazooClient` in scope and `args` as given; gives back what the script puts
- * into its variable `result`. Bytes come back as Buffers.
+ * Runs a Python script in a new process, with `KazooClient` and `args` in scope, and returns the value of its variable
+ * `result`. Bytes are returned as Buffers.
  */
 export async function runKazoo(script: string, args: KazooValue = null): Promise<unknown> {
   const driver = startDriver();

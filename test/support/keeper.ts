@@ -1,6 +1,6 @@
 /**
- * A stand-in for ClickHouse Keeper, written from its sources. It runs in the test's process, and its members share one
- * tree. Like Keeper, it closes the connection on an unknown operation and never resumes a session.
+ * A fake ClickHouse Keeper that is based on Keeper's source code. It runs in the test process, and its members share
+ * one tree. Like Keeper, it closes the connection on an unknown operation and never resumes a session.
  */
 
 import { once } from 'node:events';
@@ -18,9 +18,9 @@ import { freePorts } from './ports.ts';
 export type { KeeperReleaseName };
 
 export interface KeeperOptions {
-  /** Default 1. The first running member is the leader. */
+  /** The number of members. The default is 1. The first running member is the leader. */
   readonly servers?: number;
-  /** The allowed four-letter commands. The default is Keeper's, which leaves out `dump`. */
+  /** The allowed four-letter commands. The default is Keeper's own list, which does not include `dump`. */
   readonly commands?: readonly string[];
 }
 
@@ -31,7 +31,7 @@ export class KeeperMember {
   readonly host = '127.0.0.1';
   readonly port: number;
   readonly sockets = new Set<Socket>();
-  /** How many log entries it reports to be behind the leader. */
+  /** The number of log entries by which this member reports that it is behind the leader. */
   lag = 0;
   readonly #server;
 
@@ -69,9 +69,11 @@ export class KeeperCluster {
   readonly release: KeeperRelease;
   readonly storage: KeeperStorage;
   readonly members: readonly KeeperMember[];
-  /** The operations that made it close a connection. A compatible client leaves this empty. */
+  /**
+   * The unknown operations that caused a member to close a connection. The list stays empty for a compatible client.
+   */
   readonly unknownOperations: string[] = [];
-  /** Every four-letter command that it received. */
+  /** Every four-letter command that the cluster has received. */
   readonly receivedCommands: string[] = [];
   readonly #commands: readonly string[];
   readonly #sessions = new Set<KeeperSession>();

@@ -1,6 +1,7 @@
 /**
- * As much of Kubernetes' API as the real kubectl needs to list and to forward ports, on a free loopback port, with a
- * kubeconfig that names nothing else. The namespace `orders` has the pods zk-0, zk-1, … and the service zk-cs; `vault` is forbidden.
+ * A fake Kubernetes API on a free loopback port, which implements enough for the real kubectl to list resources and
+ * forward ports. Its kubeconfig refers to no other cluster. The namespace `orders` has the pods zk-0, zk-1, … and the
+ * service zk-cs. Access to the namespace `vault` is forbidden.
  */
 
 import { once } from 'node:events';
@@ -15,11 +16,14 @@ import { removeTemporaryDirectory, temporaryDirectory } from './process-guard.ts
 import { requireParts } from './requirements.ts';
 
 export interface KubeApi {
-  /** Its contexts: `shop` (the current one), `down` (nothing listens) and `expired` (401). */
+  /**
+   * The environment variables that point kubectl at this API. The kubeconfig has the contexts `shop` (the current one),
+   * `down` (nothing listens) and `expired` (returns 401).
+   */
   readonly env: Readonly<Record<'KUBECONFIG' | 'KUBECACHEDIR' | 'ZOOSCOPE_KUBECTL', string>>;
-  /** By name: the local port that stands for its 2181, or why it has none. */
+  /** For each pod name, the local port that serves as the pod's port 2181, or the reason why the pod has none. */
   readonly pods: Map<string, number | 'refuses' | 'pending'>;
-  /** The connections of kubectl that forward just now, with their pods. */
+  /** The open port-forward connections of kubectl, each with the name of its pod. */
   readonly forwards: Map<Duplex, string>;
   stop(): void;
 }
@@ -81,7 +85,7 @@ function answerTo(path: string, pods: KubeApi['pods']): Answer {
   return found === undefined ? refusal(404, 'NotFound', `${kind} "${name}" not found`) : [200, found];
 }
 
-/** @param ports of 127.0.0.1, one for each pod */
+/** @param ports One port on 127.0.0.1 for each pod. */
 export async function startKubeApi(ports: readonly number[]): Promise<KubeApi> {
   const pods: KubeApi['pods'] = new Map(ports.map((port, index) => [`zk-${index}`, port]));
   const forwards = new Map<Duplex, string>();
@@ -94,7 +98,7 @@ export async function startKubeApi(ports: readonly number[]): Promise<KubeApi> {
       .on('error', () => undefined)
       .on('end', () => socket.destroy())
       .on('close', () => forwards.delete(socket));
-    // Newer ones try a WebSocket first.
+    // Newer versions of kubectl try a WebSocket first, and fall back to SPDY when it is rejected.
     if (headers.upgrade !== 'SPDY/3.1') return void socket.end('HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n');
     const pod = url.split('/')[6] ?? '';
     const port = pods.get(pod);

@@ -1,6 +1,7 @@
 /**
- * The kubelet's side of a port forwarding, in SPDY/3.1. Headers are not read, so every port of a pod leads to the same place:
- * a stream that kubectl closes without data is that for errors, and one with data is a connection.
+ * Implements the kubelet's side of a port forward over SPDY/3.1. Headers are not parsed, so all ports of a pod lead to
+ * the same target. A stream that kubectl closes without data is treated as the error stream, and a stream with data as
+ * a forwarded connection.
  */
 
 import { connect, type Socket } from 'node:net';
@@ -14,11 +15,11 @@ const CONTROL = 0x80000000;
 const FIN = 1;
 const HEAD_BYTES = 8;
 const ZLIB_START = Buffer.from('7801', 'hex');
-/** A count of 0 as a stored block of deflate, and a flush. */
+/** An empty header list: a count of 0 in a stored deflate block, followed by a flush. */
 const NO_HEADERS = Buffer.from('000400fbff00000000' + '000000ffff', 'hex');
 const REFUSED = 'error forwarding port 2181 to pod: dial tcp4 127.0.0.1:2181: connect: connection refused';
 
-/** @param port of 127.0.0.1; null: nothing in the pod listens */
+/** @param port The target port on 127.0.0.1, or null to simulate a pod in which nothing listens. */
 export function serveForwarding(socket: Duplex, port: number | null): void {
   const streams = new Map<number, Socket>();
   let start = ZLIB_START;

@@ -1,4 +1,4 @@
-/** What `localEnsemble.create` takes, and the local servers of this machine as tests run them. */
+/** Default options for creating a local ensemble in tests, and the launcher of its server processes. */
 
 import { join } from 'node:path';
 import type { LabOptions } from '../../src/features/local-ensemble/contract.ts';
@@ -8,7 +8,9 @@ import { localServers } from '../../src/features/local-ensemble/node/local-serve
 import type { LocalServers } from '../../src/features/local-ensemble/service/ports.ts';
 import { embeddedEntry } from './embedded.ts';
 
-/** One embedded server alone, on any port, without a sample tree, that ends with the app. */
+/**
+ * By default, describes one standalone embedded server on any port, which has no sample tree and stops with the app.
+ */
 export function labOptions(options: Partial<LabOptions> = {}): LabOptions {
   return {
     name: null,
@@ -23,7 +25,11 @@ export function labOptions(options: Partial<LabOptions> = {}): LabOptions {
   };
 }
 
-/** Needs a build. @param directory holds all they have */
+/**
+ * Returns a launcher of local servers that runs the built app. Requires a build.
+ *
+ * @param directory The directory that holds all files of the servers.
+ */
 export function builtLocalServers(directory: string): LocalServers {
   const files = appFiles(import.meta.dirname);
   const guard = guardOf(files.cliEntry);

@@ -1,16 +1,18 @@
-/** Looks for planted passwords in whatever a program writes, sends and shows, in the forms in which text travels. */
+/**
+ * Searches everything that a program writes, sends and shows for known test passwords, in all common text encodings.
+ */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 
 export interface Trace {
-  /** Where it comes from, for the message. */
+  /** A description of where the bytes came from, which is used in the failure message. */
   readonly where: string;
   readonly bytes: Buffer;
 }
 
-/** Each place that has one of the passwords, as `"..." as base64 in ...`. */
+/** Returns one message for each occurrence of a password, in the form `"..." as base64 in ...`. */
 export function leaksIn(passwords: readonly string[], traces: readonly Trace[]): string[] {
   const wanted = passwords.flatMap((password) => formsOf(password).map((form) => ({ password, ...form })));
   return traces.flatMap(({ where, bytes }) =>
@@ -33,7 +35,8 @@ function formsOf(password: string): { readonly name: string; readonly form: Buff
     { name: 'UTF-16', form: Buffer.from(password, 'utf16le') },
     { name: 'hex', form: Buffer.from(plain.toString('hex')) },
   );
-  // What stands before it decides how a password looks in base64; its ends are shared with what is around it.
+  // The Base64 form of a password depends on its offset modulo 3. Its first and last characters also depend on the
+  // neighboring bytes, so they are cut off.
   for (const before of [0, 1, 2]) {
     const whole = Buffer.concat([Buffer.alloc(before), plain])
       .toString('base64')
@@ -43,7 +46,7 @@ function formsOf(password: string): { readonly name: string; readonly form: Buff
   return forms;
 }
 
-/** Every file below a folder, unpacked where it is compressed. */
+/** Reads every file below a folder, and decompresses the files that are gzipped. */
 export function filesBelow(folder: string): Trace[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -58,7 +61,8 @@ export function filesBelow(folder: string): Trace[] {
  * Polls the command lines and environments of this process and its descendants. Other processes cannot hold the test's
  * secrets, and reading all of them would cost more CPU than the test itself.
  *
- * @param given those whose environment the test itself has made, by a part of their command line
+ * @param exemptCommands Matches the command lines of processes whose environment the test itself has set. Their
+ *   environment is not captured.
  */
 export function watchProcesses(given: RegExp): { seen(): Trace[] } {
   const seen = new Map<string, Buffer>();

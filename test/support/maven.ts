@@ -10,9 +10,9 @@ import { promisify } from 'node:util';
 const CACHE = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'zooscope-tools', 'classpaths');
 
 export interface ClasspathOptions {
-  /** `group:artifact:version` of BOMs that manage the versions of the transitive dependencies. */
+  /** The BOMs that manage the versions of the transitive dependencies, each as `group:artifact:version`. */
   readonly boms?: readonly string[];
-  /** `group:artifact` of transitive dependencies to leave out. */
+  /** The transitive dependencies to exclude, each as `group:artifact`. */
   readonly exclusions?: readonly string[];
 }
 
@@ -41,8 +41,10 @@ function formatPom(artifacts: readonly string[], { boms = [], exclusions = [] }:
 }
 
 /**
- * The classpath of these artifacts and their runtime dependencies. Only the first call needs Maven and the network.
- * @param artifacts each as `group:artifact:version` or `group:artifact:version:classifier`
+ * Returns the classpath of these artifacts and their runtime dependencies. Only the first call needs Maven and the
+ * network.
+ *
+ * @param artifacts Each as `group:artifact:version` or `group:artifact:version:classifier`.
  */
 export async function resolveClasspath(artifacts: readonly string[], options: ClasspathOptions = {}): Promise<string> {
   const pom = formatPom(artifacts, options);

@@ -1,13 +1,17 @@
-/** Spoils captured frames, by a seed: what a broken client, or somebody who tries, may send. */
+/**
+ * Mutates captured frames for fuzz tests, to produce what a broken or malicious client might send. The same seed gives
+ * the same mutations.
+ */
 
 import { below, type Random } from '../../src/core/base/random.ts';
 
 const INTERESTING = [0, 1, -1, 0x7f, 0x80, 0xff, 0x7fff_ffff, -0x8000_0000, 0xfffff, 0x100000, 1000, 65536];
 
 /**
- * One to four changes: bits, bytes, numbers that are likely to hurt, cuts, insertions, pieces of another frame.
+ * Applies one to four random mutations: flipping a bit, replacing a byte, writing a boundary value, truncating,
+ * inserting or removing bytes, or splicing in part of another frame.
  *
- * @param others frames to take pieces from
+ * @param others The frames from which parts may be spliced in.
  */
 export function mutate(random: Random, frame: Uint8Array, others: readonly Uint8Array[]): Uint8Array {
   let bytes = Buffer.from(frame);
@@ -50,7 +54,7 @@ function change(random: Random, bytes: Buffer<ArrayBuffer>, others: readonly Uin
   }
 }
 
-/** With its length before it, which now and then is a lie. */
+/** Prefixes the payload with its length. One time in 50, the length is deliberately wrong. */
 export function framed(random: Random, payload: Uint8Array): Buffer {
   const length = Buffer.alloc(4);
   const lie = below(random, 50) === 0;

@@ -1,4 +1,7 @@
-/** An SSH host that asks for a password and then for a code, which sshd only does for users of the system. */
+/**
+ * An SSH server that asks for a password and then for a verification code. The real sshd does that only for system user
+ * accounts.
+ */
 
 import { readFileSync } from 'node:fs';
 import { connect, type AddressInfo } from 'node:net';
@@ -6,12 +9,15 @@ import ssh2, { type AuthContext, type Connection } from 'ssh2';
 
 export interface PasswordBastion {
   readonly port: number;
-  /** What was given, in order. */
+  /** The passwords and codes that clients have submitted, in order. */
   readonly given: readonly string[];
   stop(): void;
 }
 
-/** @param keyFile the host key @param code null if the password is enough */
+/**
+ * @param keyFile The file with the host key.
+ * @param code The verification code, or null if the password alone is enough.
+ */
 export async function startPasswordBastion(
   keyFile: string,
   password: string,
@@ -23,7 +29,7 @@ export async function startPasswordBastion(
       given.push(context.password);
       known.password = context.password === password;
       if (known.password && code === null) context.accept();
-      // Right, but not enough yet.
+      // A correct password is reported as a partial success, because the code is still required.
       else context.reject(known.password ? ['keyboard-interactive'] : ['password'], known.password);
     } else if (context.method === 'keyboard-interactive' && known.password) {
       context.prompt([{ prompt: 'Verification code: ', echo: false }], ([answer = '']) => {

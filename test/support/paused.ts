@@ -1,4 +1,7 @@
-/** A process that was told to stop goes on for a moment: the system stops each of its threads when it next looks at it. */
+/**
+ * Pauses a process reliably. After SIGSTOP a process keeps running briefly, because the kernel stops each thread only
+ * when it next schedules that thread.
+ */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -7,7 +10,7 @@ import { processFacts } from '../../src/platform/processes/process-facts.ts';
 const POLL_MS = 2;
 const WITHIN_MS = 10_000;
 
-/** Sends SIGSTOP, and waits until no thread of the process runs any more. */
+/** Sends SIGSTOP, and waits until all threads of the process have stopped. */
 export async function pauseProcess(pid: number): Promise<void> {
   process.kill(pid, 'SIGSTOP');
   const deadline = Date.now() + WITHIN_MS;
@@ -20,11 +23,11 @@ export async function pauseProcess(pid: number): Promise<void> {
 async function isPaused(pid: number): Promise<boolean> {
   const threads = `/proc/${pid}/task`;
   if (!existsSync(threads)) return (await processFacts(pid))?.paused === true;
-  // proc(5): the state is the field behind the name in parentheses.
+  // According to proc(5), the state is the field after the name in parentheses.
   return readdirSync(threads).every((thread) => /^[^]*\) [Tt]/.test(statOf(`${threads}/${thread}/stat`)));
 }
 
-/** One that has ended meanwhile runs no more. */
+/** Reads the stat file of a thread. A thread that has exited in the meantime is reported as stopped. */
 function statOf(file: string): string {
   try {
     return readFileSync(file, 'utf8');

@@ -1,6 +1,6 @@
 /**
- * A minimal ZooKeeper session on a raw socket, for tests that fill and compare trees many times. It does not depend
- * on src/, so it can check our server, and unlike kazoo it costs no process start.
+ * A minimal ZooKeeper session on a raw socket, for tests that fill and compare trees many times. It does not depend on
+ * src/, so it can check the embedded server, and unlike kazoo it needs no separate process.
  */
 
 import { createHash } from 'node:crypto';

@@ -45,7 +45,10 @@ async function reserveBlock(): Promise<void> {
   throw new Error(`All ports from ${FIRST_PORT} to ${END_PORT - 1} are reserved. Stop other test runs and try again.`);
 }
 
-/** A UDP socket on a block's first port is the lock, because the system releases it however the process ends. */
+/**
+ * Locks a block by binding a UDP socket to its first port. The operating system releases this lock however the process
+ * ends.
+ */
 function tryLock(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = createSocket('udp4');
@@ -59,7 +62,7 @@ function tryLock(port: number): Promise<boolean> {
 
 export function canListen(port: number): Promise<boolean> {
   return new Promise((resolve) => {
-    // Without a host it listens on every address, which is what Apache's quorum ports may do.
+    // Listen on all addresses, because Apache's quorum ports may do the same.
     const server = createServer();
     server.once('error', () => resolve(false));
     server.listen(port, () => server.close(() => resolve(true)));

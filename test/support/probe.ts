@@ -1,4 +1,7 @@
-/** For tests of ways and servers: the layers of a connection, each tried by itself: the socket, and the handshake of a session. */
+/**
+ * Probes the layers of a connection separately, for tests of routes and servers: first the socket, then the session
+ * handshake.
+ */
 
 import type { Clock } from '../../src/core/base/clock.ts';
 import { ConnectionLostError, WireError } from '../../src/core/model/errors.ts';
@@ -13,10 +16,10 @@ import { ask, type OneShotOptions } from '../../src/core/client/one-shot.ts';
 import type { ServerAddress, Transport } from '../../src/core/client/transport.ts';
 
 /**
- * Opens a socket and closes it.
+ * Opens a socket and closes it again.
  *
- * @returns how long it took, in ms
- * @throws ConnectionLostError, CancelledError
+ * @returns The time that the connect took, in milliseconds.
+ * @throws ConnectionLostError if the connect fails, or CancelledError if it is cancelled.
  */
 export function probeSocket(
   transport: Transport,
@@ -31,9 +34,9 @@ export function probeSocket(
 }
 
 export interface HandshakeProbe {
-  /** From the request to its answer, connecting included, in ms. */
+  /** The time from the start of the connect until the handshake response, in milliseconds. */
   readonly tookMs: number;
-  /** What the server granted, in ms. */
+  /** The session timeout that the server granted. */
   readonly sessionTimeoutMs: number;
   readonly sessionId: bigint;
   readonly readOnly: boolean;
@@ -47,8 +50,9 @@ export interface HandshakeOptions extends OneShotOptions {
 /**
  * Opens a new session and closes it again.
  *
- * @throws ConnectionLostError when the server closes the connection instead (it is not serving, or is read-only);
- *   WireError when it does not speak ZooKeeper; CancelledError
+ * @throws ConnectionLostError if the server closes the connection, because it is not serving or is read-only.
+ * @throws WireError if the server does not speak the ZooKeeper protocol.
+ * @throws CancelledError if the probe is cancelled.
  */
 export function probeHandshake(
   transport: Transport,
@@ -77,7 +81,7 @@ export function probeHandshake(
         sessionId: response.sessionId,
         readOnly: response.readOnly === true,
       };
-      // Otherwise the server would keep the session until it expires.
+      // Close the session explicitly, or the server would keep it until it expires.
       write(encodeFrame(part(RequestHeader, { xid: 1, type: closeSession.code })));
     };
     return {

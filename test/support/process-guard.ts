@@ -1,8 +1,9 @@
 /**
- * Makes sure that what a test starts dies with the test, even when the test process is killed.
- * In: process ids and temporary directories. Out: nothing; at the end they are gone.
- * How: a small helper process holds a pipe from us. When the pipe closes, for whatever reason, it kills the
- * processes (SIGKILL also ends a stopped one) and removes the directories. An exit hook does the same sooner.
+ * Ensures that the processes and temporary directories of a test are removed, even if the test process is killed.
+ *
+ * A small guard process reads a pipe from the test process. When the pipe closes for any reason, the guard kills the
+ * registered processes (SIGKILL also ends a stopped one) and removes the directories. On a normal exit, an exit hook
+ * does the same sooner.
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -39,7 +40,7 @@ const pids = new Set<number>();
 const directories = new Set<string>();
 let guard: ChildProcess | undefined;
 
-/** Makes a temporary directory which is removed at the latest when this process ends. */
+/** Creates a temporary directory that is removed at the latest when this process exits. */
 export function temporaryDirectory(prefix = 'zooscope-test-'): string {
   const directory = mkdtempSync(join(tmpdir(), prefix));
   directories.add(directory);
@@ -47,14 +48,14 @@ export function temporaryDirectory(prefix = 'zooscope-test-'): string {
   return directory;
 }
 
-/** Removes such a directory now. */
+/** Immediately removes a directory that `createTemporaryDirectory` created. */
 export function removeTemporaryDirectory(directory: string): void {
   rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
   directories.delete(directory);
   tell('remove', 'dir', directory);
 }
 
-/** Ties a child process to the life of this one, until it exits. */
+/** Ensures that the child process is killed when this process exits. */
 export function guardProcess(child: ChildProcess): void {
   const pid = child.pid;
   if (pid === undefined) return;
@@ -66,7 +67,11 @@ export function guardProcess(child: ChildProcess): void {
   });
 }
 
-/** Ties a process that is nobody's child here to the life of this one. @returns unties it, once it is gone */
+/**
+ * Ensures that a process that is not a child of this one is killed when this process exits.
+ *
+ * @returns A function that unregisters the process. Call it after the process has exited.
+ */
 export function guardPid(pid: number): () => void {
   pids.add(pid);
   tell('add', 'pid', pid);
@@ -82,7 +87,7 @@ function tell(verb: 'add' | 'remove', kind: 'pid' | 'dir', value: number | strin
 }
 
 function startGuard(): ChildProcess {
-  // Detached: a Ctrl-C meant for the test run must not end the guard before its work is done.
+  // The guard is detached, so that a Ctrl-C for the test run does not end it before it has cleaned up.
   const child = spawn(process.execPath, ['-e', guardScript], { stdio: ['pipe', 'ignore', 'ignore'], detached: true });
   child.unref();
   child.stdin?.on('error', () => {});
@@ -97,7 +102,7 @@ function killAllNow(): void {
     try {
       process.kill(pid, 'SIGKILL');
     } catch {
-      // Already gone.
+      // The process has already exited.
     }
   }
   for (const directory of directories) rmSync(directory, { recursive: true, force: true, maxRetries: 5 });

@@ -1,7 +1,6 @@
 /**
- * A bare socket for tests that need exact bytes: sends hand-made frames, reads frames, nothing more.
- * In: payloads without their length prefix. Out: payloads without their length prefix.
- * Must hold: no dependency on src/, so that it can judge src/.
+ * A raw socket client for tests that need exact bytes. It sends and receives frame payloads, and handles only the
+ * length prefix. It must not depend on src/, so that it can check that code independently.
  */
 
 import { connect, type Socket } from 'node:net';
@@ -9,7 +8,7 @@ import { connect as connectTls, type ConnectionOptions } from 'node:tls';
 
 const replyTimeoutMs = 10_000;
 
-/** Sends a four-letter word and returns the whole reply text. Rejects when nobody answers in time. */
+/** Sends a four-letter command and returns the whole reply. Rejects if the server does not reply in time. */
 export function fourLetterWord(host: string, port: number, word: string, timeoutMs = 3_000): Promise<string> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
@@ -30,7 +29,7 @@ export function fourLetterWord(host: string, port: number, word: string, timeout
   });
 }
 
-/** Just enough jute writing for hand-made requests. */
+/** Minimal jute encoders for building requests in tests. */
 export const jute = {
   byte: (value: number): Buffer => Buffer.of(value & 0xff),
   bool: (value: boolean): Buffer => Buffer.of(value ? 1 : 0),
@@ -65,7 +64,7 @@ export interface RawSession {
   readonly timeoutMs: number;
   readonly sessionId: bigint;
   readonly password: Buffer;
-  /** Absent when the server sent no such byte. */
+  /** Undefined if the server's response has no readOnly byte. */
   readonly readOnly: boolean | undefined;
 }
 
@@ -74,28 +73,28 @@ export interface RawConnectOptions {
   readonly sessionId?: bigint;
   readonly password?: Uint8Array | null;
   readonly lastZxidSeen?: bigint;
-  /** `'omit'` leaves the trailing byte out, as clients up to 3.3 do. */
+  /** `'omit'` sends no trailing readOnly byte, like clients up to ZooKeeper 3.3. */
   readonly readOnly?: boolean | 'omit';
 }
 
 export interface RawClient {
   readonly socket: Socket;
-  /** Resolves when the connection is gone, by whichever side. */
+  /** Resolves when either side has closed the connection. */
   readonly closed: Promise<void>;
-  /** Writes these exact bytes. */
+  /** Writes the bytes as they are, without a length prefix. */
   sendBytes(bytes: Uint8Array): void;
   /** Writes one frame: the length, then the payload. */
   sendFrame(payload: Uint8Array): void;
-  /** The next frame's payload; rejects when the connection ends or nothing comes in time. */
+  /** Returns the payload of the next frame. Rejects if the connection closes or no frame arrives in time. */
   readFrame(timeoutMs?: number): Promise<Buffer>;
-  /** The connect handshake. */
+  /** Performs the session handshake. */
   connectSession(options?: RawConnectOptions): Promise<RawSession>;
-  /** Sends one request (a fresh xid unless given) and reads the next frame as its reply. */
+  /** Sends one request and reads the next frame as its reply. The xid is generated unless it is given. */
   request(opcode: number, body?: Uint8Array, xid?: number): Promise<RawReply>;
   destroy(): void;
 }
 
-/** Connects a raw client; nothing is sent yet. */
+/** Opens a TCP connection for a raw client, without sending anything. */
 export async function connectRaw(host: string, port: number): Promise<RawClient> {
   const socket = connect({ host, port, noDelay: true });
   await new Promise<void>((resolve, reject) => {
@@ -105,7 +104,10 @@ export async function connectRaw(host: string, port: number): Promise<RawClient>
   return rawClientOver(socket);
 }
 
-/** The same over TLS, after the handshake. The server's name is not checked. */
+/**
+ * Opens a TLS connection for a raw client, and resolves after the TLS handshake. By default, the server's certificate
+ * is not verified.
+ */
 export async function connectRawTls(host: string, port: number, options: ConnectionOptions): Promise<RawClient> {
   const socket = connectTls({ host, port, rejectUnauthorized: false, ...options });
   await new Promise<void>((resolve, reject) => {
@@ -116,7 +118,7 @@ export async function connectRawTls(host: string, port: number, options: Connect
   return rawClientOver(socket);
 }
 
-/** The payload of a connect request. */
+/** Encodes the payload of a connect request. */
 export function connectRequestPayload(options: RawConnectOptions = {}): Buffer {
   const { timeoutMs = 10_000, sessionId = 0n, password = Buffer.alloc(16), lastZxidSeen = 0n } = options;
   const readOnly = options.readOnly ?? false;

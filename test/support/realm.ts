@@ -1,6 +1,6 @@
 /**
- * A Kerberos realm: Debian's krb5kdc on a free loopback port, with a krb5.conf of its own that asks no DNS. So no test reads
- * or changes anybody's tickets or configuration.
+ * A Kerberos realm for tests: Debian's krb5kdc on a free loopback port, with its own krb5.conf that disables DNS
+ * lookups. No test reads or changes the user's tickets or configuration.
  */
 
 import { execFileSync, spawn } from 'node:child_process';
@@ -16,18 +16,25 @@ import { startServers, type ServersHandle } from './server-group.ts';
 export const REALM = 'ORDERS.TEST';
 
 export interface Realm {
-  /** Its krb5.conf, and the ticket cache `tickets`, which is empty at first. */
+  /**
+   * The environment variables that select the realm's krb5.conf and its ticket cache `tickets`, which is initially
+   * empty.
+   */
   readonly env: Readonly<Record<'KRB5_CONFIG' | 'KRB5CCNAME' | 'KRB5_CLIENT_KTNAME', string>>;
-  /** In its folder, where `anna.keytab` is. */
+  /** Returns the path of a file in the realm's folder, such as `anna.keytab`. */
   file(name: string): string;
-  /** A query of kadmin. */
+  /** Runs a kadmin query. */
   admin(query: string): void;
-  /** Gets a ticket of anna. @returns the value for KRB5CCNAME */
+  /**
+   * Obtains a ticket for the principal `anna`.
+   *
+   * @returns The value for KRB5CCNAME.
+   */
   kinit(cache?: string, lifetime?: string): string;
   stop(): Promise<void>;
 }
 
-/** A krb5.conf whose KDC is on this port of 127.0.0.1. */
+/** Returns a krb5.conf whose KDC is at this port on 127.0.0.1. */
 export const krb5Conf = (port: number): string => `[libdefaults]
 default_realm = ${REALM}
 dns_lookup_kdc = false
@@ -43,7 +50,7 @@ ${REALM} = {
 }
 `;
 
-/** With the principals `anna` and `zookeeper/localhost`. */
+/** Starts a realm with the principals `anna` and `zookeeper/localhost`. */
 export async function startRealm(): Promise<Realm> {
   const folder = temporaryDirectory('zooscope-realm-');
   const file = (name: string): string => join(folder, name);
@@ -100,7 +107,7 @@ export async function startRealm(): Promise<Realm> {
   };
 }
 
-/** What puts the wall clock of a process off, by `+20m` or the like. */
+/** Returns the environment variables that shift the wall clock of a process by an offset such as `+20m`. */
 export const shiftedClock = (by: string): Record<string, string> => ({
   LD_PRELOAD: requireParts('kerberos').kerberos.faketime,
   FAKETIME: by,
@@ -108,7 +115,10 @@ export const shiftedClock = (by: string): Record<string, string> => ({
   FAKETIME_FORCE_MONOTONIC_FIX: '0',
 });
 
-/** Apache's server as `zookeeper/localhost`. It serves nobody who has not logged in. */
+/**
+ * Starts an Apache server with the principal `zookeeper/localhost`. The server requires SASL authentication from all
+ * clients.
+ */
 export function startKerberosServer(
   realm: Realm,
   config: Readonly<Record<string, string>> = {},

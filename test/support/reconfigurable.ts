@@ -1,7 +1,6 @@
 /**
- * Ensembles that can be reconfigured while they run: servers whose lines have all their ports. Members may know each
- * other by names that nobody else does, as in containers.
- * Must hold: no process and no temporary directory outlives the test.
+ * Sets up ensembles with dynamic reconfiguration enabled, whose server lines include the client port. The members can
+ * use host names that only they can resolve, as in containers. No process or temporary directory may outlive the test.
  */
 
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -18,25 +17,28 @@ export type Role = 'participant' | 'observer';
 
 export interface ReconfigurableSpec {
   readonly kinds: readonly Kind[];
-  /** So many know each other from the start; the others join. */
+  /** The number of servers in the initial configuration. The remaining servers join later. */
   readonly members: number;
-  /** What those are who join. Default participant. */
+  /** The role of the servers that join later. The default is participant. */
   readonly newcomer?: Role;
-  /** What the members call one of them; only Apache's servers then find it. Default its address. */
+  /**
+   * Returns the host name of a server in the configuration. The default is 127.0.0.1. Only Apache's servers can resolve
+   * other names.
+   */
   readonly nameOf?: (id: number) => string;
-  /** zoo.cfg keys over the defaults. */
+  /** Settings for zoo.cfg that override the defaults. */
   readonly config?: Readonly<Record<string, string>>;
   readonly jvm?: readonly string[];
 }
 
 export interface Reconfigurable {
   readonly servers: readonly ServerHandle[];
-  /** Of a server, as a configuration has it. */
+  /** Returns the `server.N=…` line of a server, as it appears in a dynamic configuration. */
   line(id: number, role?: Role): string;
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-/** Prepares the servers; the caller starts them. */
+/** Writes the servers' files. The caller must start the servers. */
 export async function prepareReconfigurable({
   kinds,
   members,
@@ -103,7 +105,13 @@ export async function prepareReconfigurable({
   };
 }
 
-/** Lets servers join (by their lines) and leave (by their ids), both separated by commas. @returns the new configuration */
+/**
+ * Runs an incremental reconfig.
+ *
+ * @param joining The lines of the joining servers, separated by commas.
+ * @param leaving The ids of the leaving servers, separated by commas.
+ * @returns The new configuration.
+ */
 export async function reconfig(at: ServerHandle, joining: string, leaving: string): Promise<string> {
   const kazoo = await startKazoo(at.connectString);
   try {

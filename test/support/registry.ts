@@ -2,7 +2,7 @@
 
 /**
  * Tests run without NODE_EXTRA_CA_CERTS, because loading the certificates costs every Node process 0.1 s. npm may need
- * them to reach its registry, so call this before `describeWith(['registry'], …)`.
+ * them to reach its registry, so call this before `describeWithPrerequisites(['registry'], …)`.
  */
 export function restoreExtraCaCertificates(): void {
   const file = process.env['ZOOSCOPE_EXTRA_CA_CERTS'];

@@ -1,7 +1,7 @@
 /**
- * Finds the outside parts a test needs (Java, Apache ZooKeeper's jars, Chromium, kazoo).
- * In: the environment. Out: where each part is, or a plain sentence saying why a suite is skipped.
- * Must hold: with CI=true nothing is skipped silently; a missing part is a failing test.
+ * Finds the external prerequisites of tests, such as Java, Apache ZooKeeper's jars, Chromium and kazoo. If one is
+ * missing, the suite is skipped with a message that says how to install it. With CI=true, a missing prerequisite fails
+ * the test instead.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -37,9 +37,9 @@ export interface JavaPart {
 }
 
 export interface ZooKeeperPart {
-  /** Ready for `java -cp`, with a logger that writes to the console. */
+  /** The classpath for `java -cp`, including a logger that writes to the console. */
   readonly classpath: string;
-  /** As in the jar's name, such as `3.8.0`; empty when the name does not tell. */
+  /** The version from the jar's file name, such as `3.8.0`. It is empty if the name contains no version. */
   readonly version: string;
 }
 
@@ -55,14 +55,14 @@ export interface OpensslPart {
   readonly command: string;
 }
 
-/** The server's program; the client and ssh-keygen are there, too. */
+/** The path of sshd. This prerequisite also guarantees that ssh and ssh-keygen are installed. */
 export interface SshdPart {
   readonly command: string;
 }
 
 export interface Parts {
   readonly java: JavaPart;
-  /** It downloads other ZooKeeper releases. */
+  /** Maven, which downloads other ZooKeeper releases. */
   readonly maven: object;
   readonly zookeeper: ZooKeeperPart;
   readonly chromium: ChromiumPart;
@@ -72,21 +72,24 @@ export interface Parts {
   readonly desktop: object;
   readonly wine: WineInstallation;
   readonly kazoo: KazooPart;
-  /** Its jars, without ZooKeeper's. */
+  /** Curator's jars, without those of ZooKeeper. */
   readonly curator: { readonly classpath: string };
-  /** Java's libraries for compression and binary formats. */
+  /** The Java libraries for compression and binary formats. */
   readonly codecs: { readonly classpath: string };
   readonly sqlite: object;
   readonly redis: object;
-  /** What the manual's examples call. */
+  /** The shell tools that the manual's examples use. */
   readonly shell: object;
   readonly openssl: OpensslPart;
   readonly promtool: { readonly command: string };
   readonly sshd: SshdPart;
-  /** MIT's KDC with its tools, the built package `kerberos`, and the library that shifts the clock of a process. */
+  /**
+   * MIT's KDC with its tools, the compiled npm package `kerberos`, and libfaketime, which shifts the clock of a
+   * process.
+   */
   readonly kerberos: { readonly faketime: string };
   readonly kubectl: { readonly command: string };
-  /** That of npm, from which packages come. */
+  /** A reachable npm registry. */
   readonly registry: object;
 }
 
@@ -146,13 +149,15 @@ const finders: { readonly [Name in PartName]: () => Parts[Name] | undefined } = 
 const found = new Map<PartName, Parts[PartName] | undefined>();
 const printed = new Set<PartName>();
 
-/** Where the part is, or undefined. Looked up once per process. */
+/** Returns the location of a prerequisite, or undefined if it is missing. The result is cached for the process. */
 export function findPart<Name extends PartName>(name: Name): Parts[Name] | undefined {
   if (!found.has(name)) found.set(name, finders[name]());
   return found.get(name) as Parts[Name] | undefined;
 }
 
-/** Whether every named part is on this machine. Prints one line for each that is not, once. */
+/**
+ * Whether all named prerequisites are installed. Prints an installation hint for each missing one, once per process.
+ */
 export function has(...names: PartName[]): boolean {
   const missing = names.filter((name) => findPart(name) === undefined);
   for (const name of missing) {
@@ -163,7 +168,11 @@ export function has(...names: PartName[]): boolean {
   return missing.length === 0;
 }
 
-/** The named parts, or an Error whose message says how to get the first missing one. */
+/**
+ * Returns the named prerequisites.
+ *
+ * @throws Error with an installation hint for the first one that is missing.
+ */
 export function requireParts<Name extends PartName>(...names: Name[]): Pick<Parts, Name> {
   const parts: Partial<Parts> = {};
   for (const name of names) {
@@ -174,22 +183,22 @@ export function requireParts<Name extends PartName>(...names: Name[]): Pick<Part
   return parts as Pick<Parts, Name>;
 }
 
-/** True where a missing part must fail the run instead of skipping (CI=true). */
+/** Whether a missing prerequisite must fail the run instead of skipping tests, which is the case with CI=true. */
 export function partsAreMandatory(): boolean {
   const ci = process.env['CI']?.toLowerCase();
   return ci === 'true' || ci === '1';
 }
 
 /**
- * `describe` for tests that need outside parts: runs when all are here, is skipped with one clear line
- * when one is missing, and fails when one is missing and CI=true.
+ * A `describe` for tests that need external prerequisites. If one is missing, the suite is skipped with an installation
+ * hint, or fails with CI=true.
  */
 export function describeWith(names: readonly PartName[], title: string, body: () => void): void {
   if (has(...names)) {
     describe(title, body);
   } else if (partsAreMandatory()) {
     describe(title, () => {
-      test(`finds ${names.join(', ')}`, () => {
+      test(`has the prerequisites ${names.join(', ')}`, () => {
         requireParts(...names);
       });
     });
@@ -202,7 +211,7 @@ function findJava(): JavaPart | undefined {
   const home = process.env['JAVA_HOME'];
   const candidates = [...(home ? [join(home, 'bin', executableName('java'))] : []), ...onPath('java')];
   for (const command of candidates.filter(isExecutable)) {
-    // macOS has a /usr/bin/java that only offers a download, so the command has to be tried there.
+    // On macOS, /usr/bin/java may be a stub that only offers a download, so run the command to check it.
     if (process.platform !== 'darwin' || spawnSync(command, ['-version'], { stdio: 'ignore' }).status === 0)
       return { command };
   }
@@ -214,7 +223,7 @@ function findZooKeeper(): ZooKeeperPart | undefined {
   if (home) {
     const lib = join(home, 'lib');
     const version = jarVersion(lib);
-    // With JLine, zkCli repeats what it is told between its answers.
+    // JLine is excluded, because it makes zkCli echo its input.
     const jars =
       version === undefined
         ? []
@@ -224,7 +233,8 @@ function findZooKeeper(): ZooKeeperPart | undefined {
   const debian = '/usr/share/java';
   const jars = [join(debian, 'zookeeper.jar'), join(debian, 'slf4j-simple.jar')];
   if (!jars.every((jar) => existsSync(jar))) return undefined;
-  // The AdminServer needs the one, the port for TLS the other, and Debian's zookeeper.jar names neither.
+  // The AdminServer needs servlet-api and the TLS port needs netty-codec, but Debian's zookeeper.jar references
+  // neither.
   jars.push(join(debian, 'servlet-api.jar'), join(debian, 'netty-codec.jar'));
   return { classpath: jars.join(delimiter), version: jarVersion(debian) ?? '' };
 }
@@ -281,7 +291,7 @@ function findOpenssl(): OpensslPart | undefined {
 }
 
 function findSshd(): SshdPart | undefined {
-  // A plain user's PATH often lacks the folder of servers.
+  // The PATH of an unprivileged user often lacks /usr/sbin.
   const command = [...onPath('sshd'), '/usr/sbin/sshd', '/usr/bin/sshd'].find(isExecutable);
   return command === undefined || onPath('ssh').length === 0 || onPath('ssh-keygen').length === 0
     ? undefined

@@ -1,8 +1,8 @@
-/** Content for the tests and measurements of packed values. */
+/** Sample data for the tests and benchmarks of compressed values. */
 
 import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
 
-/** JSON on one line, of the kind that a search cluster keeps: about 110 bytes a replica. */
+/** Returns single-line JSON that resembles the state of a search cluster, with about 110 bytes per replica. */
 export function stateJson(replicas: number): string {
   const random = seededRandom(replicas);
   return JSON.stringify({
@@ -17,7 +17,7 @@ export function stateJson(replicas: number): string {
   });
 }
 
-/** Bytes of a small or a large alphabet, with repetitions from near and far. */
+/** Returns random bytes from an alphabet of random size, with sequences that repeat at short and long distances. */
 export function repetitiveBytes(random: Random, size: number): Uint8Array {
   const bytes = new Uint8Array(size);
   const alphabet = 1 << below(random, 9);

@@ -1,7 +1,7 @@
 /**
- * Several servers as one ensemble (or one server alone): ports, data directories, zoo.cfg and myid files.
- * In: what each server is and what its configuration says. Out: running servers behind one handle.
- * Must hold: a failed start leaves nothing behind; directories a test brought along are kept.
+ * Runs several servers as one ensemble, or one standalone server, behind a single handle. It assigns the ports and
+ * writes the data directories, zoo.cfg and myid files. A failed start leaves nothing behind, and directories that the
+ * caller supplied are never deleted.
  */
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -10,19 +10,21 @@ import { freePorts } from './ports.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from './process-guard.ts';
 import { createServerProcess, type Launcher, type ServerHandle } from './server-process.ts';
 
-/** Running servers, whoever made them. */
+/** A running ensemble or standalone server, of either Apache or embedded servers. */
 export interface ServersHandle {
   readonly name: string;
-  /** All servers, comma separated. */
+  /** The addresses of all servers, separated by commas. */
   readonly connectString: string;
   readonly servers: readonly ServerHandle[];
-  /** The server with this id. */
+  /** Returns the server with this id. */
   server(id: number): ServerHandle;
-  /** The running server that says it leads (or stands alone); waits for one while an election is on. */
+  /**
+   * Returns the running server that reports the mode leader or standalone. Waits for one if an election is in progress.
+   */
   leader(timeoutMs?: number): Promise<ServerHandle>;
-  /** The running servers that say they follow. */
+  /** Returns the running servers that report the mode follower. */
   followers(): Promise<ServerHandle[]>;
-  /** Ends every server and removes every temporary directory. Safe to call twice. */
+  /** Kills every server and removes all temporary directories. It is safe to call more than once. */
   stopAll(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
 }
@@ -30,28 +32,31 @@ export interface ServersHandle {
 export interface MemberSpec {
   readonly kind: 'apache' | 'embedded';
   readonly launcher: Launcher;
-  /** Participant unless said otherwise. */
+  /** Whether the server is an observer. The default is a participant. */
   readonly observer?: boolean;
-  /** Over the common configuration. */
+  /** Settings for this server's zoo.cfg that override those of the group. */
   readonly config?: Readonly<Record<string, string>>;
-  /** Over the common properties. */
+  /** JVM options for this server that follow, and so override, those of the group. */
   readonly jvm?: readonly string[];
-  /** Where the other members find it; 127.0.0.1 unless said otherwise. Clients find it there in any case. */
+  /** The host at which the other members reach this server. The default is 127.0.0.1, which clients always use. */
   readonly quorumHost?: string;
-  /** A directory of the caller's; kept afterwards. Otherwise a temporary one is made. */
+  /** A data directory that the caller owns and that is not deleted afterwards. The default is a temporary directory. */
   readonly dataDir?: string;
 }
 
 export interface GroupSpec {
   readonly name: string;
   readonly members: readonly MemberSpec[];
-  /** True: `server.N` lines and myid files, even for one member. */
+  /** Whether to write `server.N` lines and myid files, even if there is only one member. */
   readonly quorum: boolean;
   readonly config?: Readonly<Record<string, string>>;
   readonly jvm?: readonly string[];
-  /** False: return when the processes are started. Default true. */
+  /** If false, the start returns as soon as the processes are running. The default is true. */
   readonly waitServing?: boolean;
-  /** Says under which port one member reaches another's port, for what stands between them. Otherwise its own. */
+  /**
+   * Returns the port through which member `from` reaches `port` of member `to`, so that a test can put a proxy between
+   * them. By default, members connect directly.
+   */
   readonly between?: (from: number, to: number, port: number) => Promise<number>;
 }
 
@@ -74,7 +79,7 @@ interface Placed {
   readonly electionPort: number;
 }
 
-/** Starts the members and waits until every one of them serves. */
+/** Starts the servers and waits until all of them serve clients. */
 export async function startServers(spec: GroupSpec): Promise<ServersHandle> {
   const directory = temporaryDirectory();
   try {
@@ -107,8 +112,9 @@ async function place(members: readonly MemberSpec[]): Promise<Placed[]> {
 }
 
 /**
- * The members as one of them knows them. One that is reached through something else must not tell its own address in
- * greetings, or it would be called back past that: an address that stands for all of a machine's is passed over.
+ * Returns the `server.N` lines for one member's zoo.cfg. Behind a proxy, a member lists itself as 0.0.0.0. Otherwise
+ * its initial election message would announce its real address, and peers would connect back past the proxy. Peers
+ * ignore a wildcard address.
  */
 function serverLines({ between }: GroupSpec, from: Placed, all: readonly Placed[]): Promise<string[]> {
   return Promise.all(
@@ -153,7 +159,7 @@ function prepare(spec: GroupSpec, place: Placed, serverLines: readonly string[],
   });
 }
 
-/** Backslashes escape in Java properties files, which zoo.cfg is. */
+/** Replaces backslashes, because zoo.cfg is a Java properties file, in which a backslash starts an escape sequence. */
 function forConfig(path: string): string {
   return path.replaceAll('\\', '/');
 }

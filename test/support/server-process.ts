@@ -1,7 +1,7 @@
 /**
- * One ZooKeeper server as a child process, whoever made it: started from a standard zoo.cfg, ready when `srvr`
- * answers with a mode. Knows nothing of Java or of our own server: a launcher turns a zoo.cfg into a command line.
- * Must hold: no process and no temporary directory outlives the test.
+ * Runs one Apache or embedded server as a child process from a standard zoo.cfg. The server counts as ready when `srvr`
+ * reports a mode. A launcher builds the command line, so this module is independent of the server implementation. No
+ * process or temporary directory may outlive the test.
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -21,50 +21,62 @@ export interface LaunchCommand {
 }
 
 export interface StartOptions {
-  /** False: return once the process is started. A server without a quorum never serves. Default true. */
+  /**
+   * If false, the start returns as soon as the process is running. Use that for a server without a quorum, which never
+   * serves. The default is true.
+   */
   readonly waitServing?: boolean;
   readonly timeoutMs?: number;
 }
 
-/** Whose server it is. */
+/** A server implementation (Apache or embedded) and its launcher. */
 export interface Engine {
   readonly kind: 'apache' | 'embedded';
   readonly launcher: Launcher;
 }
 
-/** One server of a test's ensemble. */
+/** Controls one server process in a test. */
 export interface ServerHandle {
   readonly id: number;
   readonly kind: Engine['kind'];
   readonly host: string;
   readonly clientPort: number;
-  /** `host:port` of this server alone. */
+  /** The `host:port` address of this server only. */
   readonly connectString: string;
   readonly dataDir: string;
   readonly configFile: string;
-  /** Undefined while it is not running. */
+  /** The process id, or undefined while the server is not running. */
   readonly pid: number | undefined;
   readonly running: boolean;
   start(options?: StartOptions): Promise<void>;
-  /** SIGTERM, then SIGKILL when it does not end in time. Also ends a paused server. */
+  /** Sends SIGTERM, and then SIGKILL if the server does not exit in time. Also works on a paused server. */
   stop(): Promise<void>;
-  /** SIGKILL: no goodbye, no flush. */
+  /** Sends SIGKILL, so the server neither shuts down cleanly nor flushes its data. */
   kill(): Promise<void>;
-  /** SIGSTOP: connections stay open, nothing answers. Resolves when it really stands still. */
+  /** Sends SIGSTOP, so the connections stay open but get no replies. Resolves when the process has actually stopped. */
   pause(): Promise<void>;
-  /** SIGCONT. */
+  /** Resumes a paused server with SIGCONT. */
   resume(): void;
-  /** Stops it if it runs and starts it on the same data, configuration and ports. */
+  /** Stops the server if it is running, and starts it with the same data, configuration and ports. */
   restart(options?: StartOptions): Promise<void>;
-  /** From its next start on, its files are served by this engine. @throws when it is running */
+  /**
+   * Makes the next start use this implementation, with the same data and configuration.
+   *
+   * @throws Error if the server is running.
+   */
   become(engine: Engine): void;
-  /** Everything it has printed. */
+  /** Returns everything that the server has printed. */
   log(): string;
-  /** The reply to a four-letter word. */
+  /** Sends a four-letter command and returns the reply. */
   fourLetterWord(word: string, timeoutMs?: number): Promise<string>;
-  /** `standalone`, `leader`, `follower`, `observer` or `read-only`; undefined when it is not serving. */
+  /**
+   * Returns `standalone`, `leader`, `follower`, `observer` or `read-only`, or undefined if the server is not serving.
+   */
   mode(): Promise<string | undefined>;
-  /** Resolves when it serves; rejects with the end of its log. */
+  /**
+   * Resolves when the server serves clients. On a timeout or exit, rejects with an error that includes the end of the
+   * server's log.
+   */
   waitServing(timeoutMs?: number): Promise<void>;
 }
 
@@ -83,7 +95,7 @@ const stopTimeoutMs = 8_000;
 const minPollMs = 25;
 const maxPollMs = 100;
 
-/** A handle on a server that is not started yet. */
+/** Returns a handle for a server, without starting it. */
 export function createServerProcess(spec: ServerSpec): ServerHandle {
   let child: ChildProcess | undefined;
   let engine: Engine = spec;
@@ -101,7 +113,7 @@ export function createServerProcess(spec: ServerSpec): ServerHandle {
     if (ending === undefined || !alive()) return;
     const exit = once(ending, 'exit');
     ending.kill(signal);
-    // A stopped process acts on SIGTERM only when it goes on; it does on SIGKILL at once.
+    // A paused process handles SIGTERM only after it is resumed. SIGKILL takes effect immediately.
     if (signal !== 'SIGKILL') ending.kill('SIGCONT');
     const timer = setTimeout(() => ending.kill('SIGKILL'), stopTimeoutMs);
     await exit;

@@ -6,7 +6,7 @@ const SET_ACL_OPCODE = 7;
 
 export interface SetAclFault {
   readonly lose: 'request' | 'reply';
-  /** How many setACL requests pass before the one that fails. */
+  /** The number of setACL requests that pass before the one that fails. */
   readonly after?: number;
   /** Runs while the client is disconnected. */
   readonly meanwhile?: () => Promise<unknown>;

@@ -11,7 +11,7 @@ import { encodeValue, openValue } from '../../src/core/values/open-value.ts';
 export interface TextValue {
   readonly title: string;
   readonly stored: Buffer;
-  /** Whether all lines end with LF, or all with CRLF. The window edits only such values as text. */
+  /** Whether all lines end with LF, or all with CRLF. The UI edits only such values as text. */
   readonly hasUniformLineEndings: boolean;
   readonly endsWithLineEnding: boolean;
   /** The bytes inside the compression layers after the final `port=2181` has become `port=2182`. */

@@ -1,4 +1,7 @@
-/** A program that holds a tunnel open until it is killed. Arguments: the ssh configuration, the SSH host, the port behind it. */
+/**
+ * A program that holds an SSH tunnel open until it is killed. Its arguments are the ssh configuration file, the SSH
+ * host and the target port behind that host.
+ */
 
 import { sshTunnels } from '../../src/platform/routes/ssh/ssh-route.ts';
 

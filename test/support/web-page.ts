@@ -1,18 +1,18 @@
-/** Goes in at the web host as a browser and its page would. */
+/** Logs in to the web host in the same way as a browser and the UI page do. */
 
 import { WebSocket } from 'ws';
 import { ENTRY_HASH, KEY_PATH, SOCKET_PATH, bearer } from '../../src/app/contract/wire-api.ts';
 import type { WebSocketLinkOptions } from '../../src/app/view/api/websocket-link.ts';
 
-/** What a browser has after it opened the printed address. */
+/** The credentials that a browser holds after it has opened the URL that the web host printed. */
 export interface Entered {
-  /** As a header: `name=value`. */
+  /** The cookie in the form of a header value: `name=value`. */
   readonly cookie: string;
-  /** In the storage of the page's origin. */
+  /** The key that the page keeps in the storage of its origin. */
   readonly key: string;
 }
 
-/** Opens an address with a token and takes the page's key. */
+/** Opens a URL that contains a login token, and fetches the page's key. */
 export async function enterWeb(address: string): Promise<Entered> {
   const { origin } = new URL(address);
   const entered = await fetch(address, { redirect: 'manual' });
@@ -23,7 +23,11 @@ export async function enterWeb(address: string): Promise<Entered> {
   return { cookie, key: await answer.text() };
 }
 
-/** The options of a page's link. @param onOpen told of each socket */
+/**
+ * Returns the options with which a page connects its WebSocket link.
+ *
+ * @param onOpen Called with each socket that is opened.
+ */
 export function linkOptions(
   address: string,
   page: () => Entered,

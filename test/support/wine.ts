@@ -26,7 +26,7 @@ export const WINDOWS_WORK = 'C:\\我的 文件';
 export interface WineOptions {
   readonly env?: Readonly<Record<string, string>>;
   readonly input?: string | Uint8Array;
-  /** A Windows path. */
+  /** The working directory, as a Windows path. */
   readonly cwd?: string;
 }
 
@@ -37,7 +37,7 @@ export interface WineResult {
 }
 
 export interface WineProcess {
-  /** The output so far. */
+  /** Returns the standard output so far. */
   stdout(): string;
   stderr(): string;
   readonly exited: Promise<WineResult>;
@@ -46,13 +46,13 @@ export interface WineProcess {
 }
 
 export interface Wine {
-  /** Where a path on drive C: is on this machine. */
+  /** Converts a path on drive C: to the corresponding path on this machine. */
   hostPath(windowsPath: string): string;
   /** Starts a Windows program. */
   start(command: readonly string[], options?: WineOptions): WineProcess;
-  /** Runs `node ARGS` to its end. */
+  /** Runs `node ARGS` to completion. */
   node(args: readonly string[], options?: WineOptions): Promise<WineResult>;
-  /** Runs `zooscope ARGS` to its end. */
+  /** Runs `zooscope ARGS` to completion. */
   zooscope(args: readonly string[], options?: WineOptions): Promise<WineResult>;
   /** Ends every process of the prefix and deletes it. Call it in `afterAll`. */
   stop(): Promise<void>;
@@ -160,7 +160,7 @@ function copyTemplate(template: string, prefix: string): void {
 
 interface ProgramOptions {
   readonly input: string | Uint8Array;
-  /** The common start of the names of the three files that serve as standard streams. */
+  /** The common path prefix of the three files that serve as the standard streams. */
   readonly streams: string;
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;

@@ -20,20 +20,34 @@ export interface AuthText {
 
 const REQUEST_BYTES_MAX = 0x7fff_ffff;
 
-/** A connect string, its chroot maybe as it was shown. @returns it as every client of ZooKeeper reads it @throws InvalidArgumentError */
+/**
+ * Parses a connect string. Its chroot may contain the escapes that Zooscope uses for display.
+ *
+ * @returns The connect string in the form that every ZooKeeper client accepts.
+ * @throws InvalidArgumentError if the connect string is invalid.
+ */
 export function readConnect(text: string): string {
   const reading = readConnectString(readVisible(text));
   if (reading.ok) return reading.text;
   throw new InvalidArgumentError(`${connectProblem(reading.fault)}.`);
 }
 
-/** Where nodes are read from: a connect string, `SAVED`, or a server's files, by their absolute path. @throws InvalidArgumentError */
+/**
+ * Parses the source of znodes: a connect string, the placeholder for a saved connection, or the path of a server's data
+ * files, which is made absolute.
+ *
+ * @throws InvalidArgumentError if the connect string is invalid.
+ */
 export function readSource(text: string): string {
   if (text === SAVED) return text;
   return namesFiles(text) ? resolve(text) : readConnect(text);
 }
 
-/** The path of a node, maybe as it was shown (`\u202e`). @throws InvalidArgumentError */
+/**
+ * Parses a znode path, which may contain display escapes such as `\u202e`.
+ *
+ * @throws InvalidArgumentError if the path is invalid.
+ */
 export function readPath(text: string): string {
   const path = readVisible(text);
   const problem = pathProblem(path);
@@ -41,7 +55,11 @@ export function readPath(text: string): string {
   return path;
 }
 
-/** `scheme:credentials` each; digest's are `user:password`. @throws InvalidArgumentError, which does not repeat them */
+/**
+ * Parses `scheme:credentials` values. For the digest scheme, the credentials are `user:password`.
+ *
+ * @throws InvalidArgumentError if a value is malformed. The message does not include the value.
+ */
 export function readAuths(texts: readonly string[]): readonly AuthText[] {
   return texts.map((text) => {
     const at = text.indexOf(':');
@@ -52,7 +70,11 @@ export function readAuths(texts: readonly string[]): readonly AuthText[] {
   });
 }
 
-/** Credentials of the environment, or of a file that it names (`..._FILE`), one a line. @throws InvalidArgumentError */
+/**
+ * Reads credentials, one per line, from the environment variable `name` or from the file that `name_FILE` points to.
+ *
+ * @throws InvalidArgumentError if the file cannot be read or a line is malformed.
+ */
 export function readAuthVariable(env: Readonly<Record<string, string | undefined>>, name: string): readonly AuthText[] {
   const value = env[name] ?? '';
   const file = env[`${name}_FILE`] ?? '';
@@ -68,7 +90,11 @@ function linesOfFile(file: string): readonly string[] {
   }
 }
 
-/** Nodes a second. @throws InvalidArgumentError */
+/**
+ * Parses a rate in znodes per second.
+ *
+ * @throws InvalidArgumentError if the text is not a positive number.
+ */
 export function readRate(text: string): number {
   const rate = Number(text);
   if (!/^\d{1,9}(\.\d+)?$/.test(text) || rate <= 0)
@@ -76,7 +102,11 @@ export function readRate(text: string): number {
   return rate;
 }
 
-/** Seconds. @returns ms @throws InvalidArgumentError */
+/**
+ * Parses a number of seconds and returns it in milliseconds.
+ *
+ * @throws InvalidArgumentError if the text is not a number of at least 0.1.
+ */
 export function readSeconds(text: string): number {
   const seconds = Number(text);
   if (!/^\d{1,6}(\.\d+)?$/.test(text) || seconds < 0.1)
@@ -84,7 +114,7 @@ export function readSeconds(text: string): number {
   return Math.round(seconds * 1000);
 }
 
-/** @throws InvalidArgumentError */
+/** @throws InvalidArgumentError if the text is not the name of a conflict policy. */
 export function readBytes(text: string): number {
   const bytes = Number(text);
   if (!/^\d{1,10}$/.test(text) || bytes < 1024 || bytes > REQUEST_BYTES_MAX)

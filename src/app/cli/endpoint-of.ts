@@ -1,4 +1,6 @@
-/** The session of the command as an end of a transfer; whoever opened it closes it. */
+/**
+ * Wraps a command's existing session as a transfer endpoint. The caller remains responsible for closing the session.
+ */
 
 import type { CancelSignal } from '../../core/base/signal.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';

@@ -1,4 +1,4 @@
-/** One ensemble of a command: sessions of its own, with the credentials that were given for it. */
+/** Opens dedicated sessions to one ensemble of a command, with the credentials that were given for that ensemble. */
 
 import { connectZooKeeper } from '../../core/client/connect-zookeeper.ts';
 import { formatServer, parseConnectString } from '../../core/client/connect-string.ts';
@@ -25,34 +25,40 @@ import { withTimeout } from '../../core/tasks/cancel.ts';
 import type { AuthText } from './arguments.ts';
 
 const CHROOT_TIMEOUT_MS = 5_000;
-/** A transfer keeps up to this many requests under way, and a few of its own besides. */
+/** The client's limit on outstanding requests. It covers a transfer's pipelined requests plus a few additional ones. */
 const IN_FLIGHT_MAX = 512;
 
 export interface EnsembleOptions {
-  /** As it was typed, or saved. */
+  /** The connect string, from the command line or from the saved connection. */
   readonly connect: string;
   readonly auth: readonly AuthText[];
   readonly sessionTimeoutMs: number;
-  /** How long the command waits for a session, if it has a limit of its own. */
+  /** How long the command waits for a session. Omitted if the command has no limit of its own. */
   readonly waitMs?: number;
   readonly requestBytesMax: number;
-  /** To its servers, opened by these settings; whoever opened it closes it. */
+  /** The route to the servers, opened with `settings`. The caller must close it. */
   readonly way: Way;
   readonly settings: WaySettings;
-  /** Whether these are options of the command; else they are of a saved connection. */
+  /** Whether the settings come from command-line options, not from a saved connection. */
   readonly typed: boolean;
 }
 
 export interface EnsembleSource extends EndpointSource {
-  /** Why it is not reached just now, in one line; null where the way to it gave no reason. */
+  /** Returns one line that says why the ensemble is currently unreachable, or null if no reason is known. */
   trouble(): string | null;
-  /** What no patience mends, such as a port that speaks HTTP, with what helps; null where nothing of the kind was found. */
+  /**
+   * Describes a failure that retrying cannot fix, such as a port that serves HTTP, and how to fix it. Returns null if
+   * there is no such failure.
+   */
   misfit(): string | null;
-  /** The chroot of its connect string where there is no such node; null where it is there, or there is none. */
+  /**
+   * Returns the chroot of the connect string if that znode does not exist. Returns null if it exists or there is no
+   * chroot.
+   */
   missingChroot(): Promise<string | null>;
 }
 
-/** What a job opens for one of its sides. */
+/** Creates the session factory that a job uses for its source or target ensemble. */
 export async function ensembleSource(options: EnsembleOptions, logger: Logger): Promise<EnsembleSource> {
   const { connect, auth, sessionTimeoutMs, requestBytesMax, way, settings, typed } = options;
   const { servers } = parseConnectString(connect);
@@ -80,18 +86,19 @@ export async function ensembleSource(options: EnsembleOptions, logger: Logger): 
     network: networkOf(settings.access),
     requestBytesMax,
     identities: await identitiesOf(auth),
-    // What no patience mends is said by `open`.
+    // A permanent failure is not included here, because `open` throws it.
     trouble: () => (misfit === null ? first.trouble() : null),
     misfit: () => misfit,
     async open() {
       if (misfit !== null) throw new UsageError('Unreachable', misfit);
       const client = connectZooKeeper({ ...clientOptions, requestBytesMax, inFlightMax: IN_FLIGHT_MAX });
-      // Waiting helps against weather, not against an option that is missing: then the next call refuses.
+      // Retrying only helps with transient errors. After a permanent failure, close the client so that the next `open`
+      // throws.
       void first.misfit.then(async (found) => {
         misfit = found;
         if (found !== null) await client.close().catch(() => undefined);
       });
-      // A person may take longer to answer than an ensemble is waited for.
+      // Wait for SSH prompts first, because the user may need longer to answer them than the connection timeout allows.
       if (isTunnelled(settings.access)) await first.asked;
       return client;
     },
@@ -126,7 +133,10 @@ async function findMissingChroot(options: Parameters<typeof connectZooKeeper>[0]
   return exists ? null : chroot;
 }
 
-/** Those that follow from the credentials; what a server adds (an address, a certificate) is not known here. */
+/**
+ * Returns the ACL identities that the digest credentials produce. Identities that a server adds (IP address,
+ * certificate) are not included.
+ */
 export async function identitiesOf(auth: readonly AuthText[]): Promise<Id[]> {
   const digests = auth.filter(({ scheme, credentials }) => scheme === 'digest' && credentials.includes(':'));
   return Promise.all(

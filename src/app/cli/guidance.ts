@@ -1,4 +1,4 @@
-/** How every command guides: the list in the help, and the one line that a mistake gets. */
+/** Formats the command list in the help, and the one-line message for a usage error. */
 
 import type { Command } from 'commander';
 import { connectProblem } from '../../core/model/connect-string.ts';
@@ -9,7 +9,10 @@ import type { CommandSyntax, ParsedCommand } from './registration.ts';
 const LOGIN_PROBLEM = connectProblem({ what: 'login', entry: '' });
 const LOGIN_ADVICE = 'Set ZOOSCOPE_AUTH=digest:USER:PASSWORD, or use --sasl USER or --connection NAME.';
 
-/** Lists the commands by what they are for, and by their names alone, so that the list fits a terminal. */
+/**
+ * Groups the commands in the help by purpose. Only their names are listed, without arguments, so that the list fits in
+ * a terminal.
+ */
 export function groupCommands(program: Command, syntaxes: readonly CommandSyntax<ParsedCommand>[]): void {
   for (const { group, names } of syntaxes) {
     for (const command of program.commands) if (names.includes(command.name())) command.helpGroup(group);
@@ -19,14 +22,16 @@ export function groupCommands(program: Command, syntaxes: readonly CommandSyntax
     .addHelpText('after', '\n"zooscope help COMMAND" tells of one.');
 }
 
-/** @param known all commands */
+/** @param known The names of all commands. */
 export function unknownCommand(word: string, known: readonly CommandSyntax<ParsedCommand>[]): string {
   const [alternative] = known.flatMap((syntax) => syntax.suggestAlternative?.(word) ?? []);
   const advice = alternative ?? `there are ${known.flatMap(({ names }) => names).join(', ')}`;
   return `zooscope: unknown command '${oneLine(word)}'; ${advice}\n`;
 }
 
-/** The parser's complaint as one line; where words are missing or too many, with those that are expected. */
+/**
+ * Formats a parser error as one line. If arguments are missing or there are too many, the command's usage is appended.
+ */
 export function mistakeText(command: Command, complaint: string): string {
   const text = withoutPassword(complaint)
     .replace(/^error: /, 'zooscope: ')
@@ -36,7 +41,10 @@ export function mistakeText(command: Command, complaint: string): string {
   return `${text.replace(/\.?\n$/, '')}; usage: ${command.createHelp().commandUsage(command)}\n`;
 }
 
-/** Somebody looks for an option for a password, and may have typed it behind. */
+/**
+ * Rewrites the error for an unknown option such as `--password`. It drops the value, which may be a password, and
+ * explains how to provide passwords.
+ */
 const withoutPassword = (text: string): string =>
   text.replace(
     /unknown option '(-[\w-]*(?:pass|pwd|secret)[\w-]*)[^]*/i,

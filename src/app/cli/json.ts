@@ -1,4 +1,4 @@
-/** One object as one line of JSON: 64-bit ids as hex text, as in every report of the command line. */
+/** Formats an object as one line of JSON. As in all CLI reports, 64-bit ids become hexadecimal strings. */
 
 import { jsonText } from '../../core/model/report-json.ts';
 

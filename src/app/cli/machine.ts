@@ -1,10 +1,10 @@
-/** What the commands need of the machine that they run on, so that tests can stand in for it. */
+/** Abstracts the operating system functions that commands use, so that tests can replace them. */
 
 import { spawn } from 'node:child_process';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { isExecutable } from '../../platform/files/executable.ts';
 
-/** How a program ended; `code` is null when it could not be started or a signal ended it. */
+/** The result of running a program. `code` is null if the program could not be started or was killed by a signal. */
 export interface ProgramEnd {
   readonly code: number | null;
   readonly signal: string | null;
@@ -12,30 +12,38 @@ export interface ProgramEnd {
 }
 
 export interface RunOptions {
-  /** `quiet`: prints nothing. `shared`: prints where we print. */
+  /** `quiet` hides the program's output. `shared` lets the program inherit this process's standard streams. */
   readonly output: 'quiet' | 'shared';
   /** Receives the standard error of a quiet program. */
   readonly onStderr?: (text: string) => void;
-  /** Variables to add to its environment. */
+  /** Additional environment variables for the program. */
   readonly env?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal;
-  /** Variables of our own that it is started without. */
+  /** The names of environment variables that the program must not inherit. */
   readonly without?: readonly string[];
 }
 
 export interface Machine {
-  /** process.platform */
+  /** The value of `process.platform`. */
   readonly platform: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** The program, absolute, if it can be run. @param name a word looked for on PATH, or an absolute path */
+  /**
+   * Returns the absolute path of an executable, or null if it is not found.
+   *
+   * @param name A program name to look up on PATH, or an absolute path.
+   */
   find(name: string): string | null;
-  /** Runs it to its end. */
+  /** Runs a program and waits for it to exit. */
   run(command: string, args: readonly string[], options: RunOptions): Promise<ProgramEnd>;
-  /** Starts it and forgets it. @returns false when it could not be started */
+  /**
+   * Starts a detached program without waiting for it.
+   *
+   * @returns false if the program could not be started.
+   */
   start(command: string, args: readonly string[]): Promise<boolean>;
 }
 
-/** This machine. */
+/** Returns the implementation for the real operating system. */
 export function thisMachine(): Machine {
   const { platform, env } = process;
   return {
@@ -47,7 +55,7 @@ export function thisMachine(): Machine {
   };
 }
 
-/** Whether a window can be shown. */
+/** Whether a graphical display is available. */
 export function hasDisplay({ platform, env }: Pick<Machine, 'platform' | 'env'>): boolean {
   if (platform === 'darwin' || platform === 'win32') return true;
   return [env['DISPLAY'], env['WAYLAND_DISPLAY']].some((name) => name !== undefined && name !== '');

@@ -19,7 +19,7 @@ function listReplacements(argv: readonly string[]): (readonly [secret: string, m
   });
 }
 
-/** Returns a function that masks those passwords in a text. */
+/** Returns a function that masks, in any text, the passwords found in `argv`. */
 export function createArgumentMask(argv: readonly string[]): (text: string) => string {
   const replacements = listReplacements(argv);
   return (text) => replacements.reduce((rest, [from, to]) => rest.replaceAll(from, to), text);
@@ -36,7 +36,7 @@ export function maskUsageError(text: string, argv: readonly string[]): string {
   return masked;
 }
 
-/** Masks those passwords in all text that is written to a stream from now on. */
+/** Masks the passwords found in `argv` in all text that is written to the stream from now on. */
 export function maskArgumentsOn(stream: NodeJS.WritableStream, argv: readonly string[]): void {
   if (listReplacements(argv).length === 0) return;
   const write = stream.write.bind(stream) as (...args: unknown[]) => boolean;

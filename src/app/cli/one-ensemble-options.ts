@@ -41,7 +41,7 @@ export const sharedOptions = (): Option[] => [
   new Option('--json', 'print JSON, one object a line'),
 ];
 
-/** @throws InvalidArgumentError */
+/** @throws InvalidArgumentError if the text is not an integer from 1024 to 2^31 - 1. */
 export function lookTextOf(connect: string, options: OneEnsembleOptions, env: Environment): LookText {
   const source = readSource(connect);
   needsFiles('--at', options.at, source);

@@ -1,6 +1,6 @@
 /**
- * The one ensemble of a command that looks: a session, and questions to each server by the same way. Must hold: servers can
- * be asked although no session stands; nothing is saved.
+ * Connects a command that works on a single ensemble. It opens a session, and can send four-letter commands to each
+ * server over the same route, even if no session could be established. Nothing is saved.
  */
 
 import { join } from 'node:path';
@@ -37,43 +37,43 @@ import type { LookText } from './one-ensemble-options.ts';
 const SESSION_TIMEOUT_MS = 30_000;
 const FIRST_ANSWER_MS = 3_000;
 const LOGIN_DEMANDED = 'the servers demand a login: say --sasl USER, --kerberos or --auth';
-/** A server that turns a client away gives no reason. */
+/** Matches the errors of a server that drops a client's connection. Such a server gives no reason. */
 const TURNED_AWAY = /: the (?:server closed the connection|connection was (?:reset|closed while sending))$/;
 
 export interface OneEnsemble {
-  /** As it was typed, or saved. */
+  /** The connect string, from the command line or from the saved connection. */
   readonly connect: string;
-  /** The saved connection, where one was named. */
+  /** The saved connection, if the command named one. */
   readonly profile?: Profile | undefined;
   /** The route to the servers. Absent for a server's files. */
   readonly access?: Access;
   readonly client: ZooKeeper;
-  /** Whether the session came to stand in time. */
+  /** Whether the session was established before the timeout. */
   readonly stands: boolean;
-  /** The servers demand a login, and none was given. */
+  /** Whether the servers require a login that the command did not provide. */
   readonly lacksLogin?: boolean;
   readonly asking: Asking;
-  /** The servers' jute.maxbuffer, as far as a saved connection knows it. */
+  /** The servers' jute.maxbuffer as configured in the saved connection, or the default. */
   readonly requestBytesMax: number;
-  /** Why it is not reached, in one line; null where no reason is known. */
+  /** Returns one line that says why the ensemble is unreachable, or null if no reason is known. */
   trouble(): string | null;
-  /** Another session by the same way and with the same credentials; whoever opens it closes it. */
+  /** Opens another session with the same route and credentials. The caller must close it. */
   openSession(connect: string): Promise<ZooKeeper>;
   close(): Promise<void>;
 }
 
 export interface OpenParts {
-  /** The app's directory. */
+  /** The app's data directory. */
   readonly dataDirectory: string;
   readonly env: Environment;
   readonly terminal: Terminal;
   readonly logger: Logger;
-  /** Is told what is waited for. */
+  /** Receives status messages while the command waits for the ensemble. */
   readonly stderr: (text: string) => void;
   readonly signal: CancelSignal;
 }
 
-/** Why no session stands, as every command says it. */
+/** Returns the message that all commands print when no session could be established. */
 export function noSessionText(ensemble: OneEnsemble): string {
   const reason = ensemble.trouble() ?? 'no server answered';
   if (ensemble.lacksLogin === true) return reason;
@@ -83,10 +83,10 @@ export function noSessionText(ensemble: OneEnsemble): string {
 }
 
 /**
- * Servers that demand a login give everybody a session and refuse its first request, which a command would take for
- * an empty tree. So one request goes ahead.
+ * Connects to the ensemble and sends one probe request. Servers that require a login give every client a session but
+ * reject its first request, which a command would otherwise mistake for an empty tree.
  *
- * @throws as `connectEnsemble`
+ * @throws The same errors as `connectEnsemble`.
  */
 export async function openEnsemble(at: LookText, parts: OpenParts): Promise<OneEnsemble> {
   const ensemble = await connectEnsemble(at, parts);
@@ -103,7 +103,12 @@ export async function openEnsemble(at: LookText, parts: OpenParts): Promise<OneE
   return { ...ensemble, stands: false, lacksLogin, trouble: () => LOGIN_DEMANDED };
 }
 
-/** Sends no request, since a console may begin with `addauth`. @throws UsageError for what cannot be opened as it was said; CancelledError */
+/**
+ * Connects to the ensemble without sending a request, because a console session may start with `addauth`.
+ *
+ * @throws UsageError if the options cannot be used.
+ * @throws CancelledError if the signal is aborted.
+ */
 export async function connectEnsemble(at: LookText, parts: OpenParts): Promise<OneEnsemble> {
   const { logger, stderr, signal } = parts;
   const { connect, profile, options } = await resolveTarget(at, parts);
@@ -118,7 +123,7 @@ export async function connectEnsemble(at: LookText, parts: OpenParts): Promise<O
     nodeClock,
     (line) => stderr(`zooscope: ${oneLine(line)}\n`),
   );
-  // Whatever waits for an answer ends with the session, also where the server gives none.
+  // Closing the session on cancellation rejects all outstanding requests, even if the server never replies.
   const stopHearing = onCancel(signal, () => void client.close());
   const close = async (): Promise<void> => {
     stopTelling();
@@ -134,7 +139,8 @@ export async function connectEnsemble(at: LookText, parts: OpenParts): Promise<O
       (own) => client.ready({ signal: own }).then(() => true),
       false,
     ).catch((error: unknown) => {
-      // A login that is refused says why; servers may tell something all the same.
+      // Continue without a session. A rejected login is explained later, and the servers may still reply to four-letter
+      // commands.
       if (error instanceof ZooError && error.code !== 'Cancelled') return false;
       throw error;
     });

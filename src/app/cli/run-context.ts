@@ -53,7 +53,9 @@ export const createClientDeps = ({ deps, env }: RunContext): ClientDeps => ({
   terminal: processTerminal(),
 });
 
-/** Comes with the first signal to end; the second one ends the process at once. */
+/**
+ * Returns a signal that is aborted by the first SIGINT, SIGTERM or SIGHUP. A second one exits the process immediately.
+ */
 export function endSignal(): AbortSignal {
   const abort = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {

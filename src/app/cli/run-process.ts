@@ -1,11 +1,14 @@
-/** Runs a command as the whole of this process. */
+/** Runs a command as the main program of this process, and exits with its exit code. */
 
 import { clearRunAsNode } from '../../platform/processes/run-as-node.ts';
 import { watchStandardOutput } from '../node/standard-output.ts';
 import { maskArgumentsOn } from './mask-arguments.ts';
 import { protectStandardOutput } from './windows-pipes.ts';
 
-/** @param run gets the arguments, and gives the exit code; what it throws ends the process as any bug does */
+/**
+ * @param run Receives the arguments and returns the exit code. If it throws, the process ends with an unhandled
+ *   rejection.
+ */
 export function runProcess(run: (argv: readonly string[]) => Promise<number>): void {
   clearRunAsNode();
   const argv = process.argv.slice(2);

@@ -1,4 +1,4 @@
-/** What is printed, and questions on the terminal, where there is one. */
+/** Prints messages and prompts the user on the terminal, if there is one. */
 
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
@@ -6,22 +6,31 @@ import { onCancel, type CancelSignal } from '../../core/base/signal.ts';
 import { harmless } from '../../core/model/visible-text.ts';
 
 export interface Terminal {
-  /** Whether a person can be asked. */
+  /** Whether the terminal is interactive, so that the user can be prompted. */
   readonly isTty: boolean;
-  /** The answer, without its line end; null when there was none. @param over takes the question back */
+  /**
+   * Prompts for one line and returns it without the line ending. Returns null if the user did not answer.
+   *
+   * @param signal Cancels the prompt.
+   */
   ask(question: string, over?: CancelSignal): Promise<string | null>;
-  /** The same for a password, which is not shown. */
+  /** Prompts for one line like `ask`, but does not echo the input. Use this for passwords. */
   askHidden(question: string, over?: CancelSignal): Promise<string | null>;
   say(text: string): void;
 }
 
-/** Prints text in which names and messages of others may stand. @param write to a stream */
+/**
+ * Returns a print function that escapes control characters, because the text can contain untrusted znode names and
+ * server messages.
+ *
+ * @param write Writes to the output stream.
+ */
 export const printer =
   (write: (text: string) => void) =>
   (text: string): void =>
     write(harmless(text));
 
-/** The terminal of this process: questions go to standard error. */
+/** Returns the terminal of this process. Prompts are written to standard error. */
 export function processTerminal(): Terminal {
   return {
     isTty: process.stdin.isTTY && process.stderr.isTTY,
@@ -33,7 +42,7 @@ export function processTerminal(): Terminal {
 
 function askLine(question: string, hidden: boolean, over: CancelSignal | undefined): Promise<string | null> {
   return new Promise((resolve) => {
-    // Readline echoes what is typed: for a password that goes nowhere.
+    // Readline echoes input to its output stream, so a password prompt uses a stream that discards everything.
     const nowhere = new Writable({ write: (_chunk, _encoding, done) => done() });
     const lines = createInterface({
       input: process.stdin,
@@ -41,7 +50,8 @@ function askLine(question: string, hidden: boolean, over: CancelSignal | undefin
       terminal: true,
       historySize: 0,
     });
-    // Not before: until now the terminal itself shows what is typed, or pasted as soon as the question is seen.
+    // Show the prompt only after readline has disabled the terminal's own echo. Otherwise a password that is pasted
+    // immediately would be visible.
     if (hidden) process.stderr.write(question);
     const stop = onCancel(over, () => lines.close());
     lines.once('SIGINT', () => lines.close());

@@ -1,20 +1,20 @@
-/** Numbers and times as people read them on a terminal. */
+/** Formats numbers and durations for terminal output. */
 
 const UNITS = ['bytes', 'kB', 'MB', 'GB', 'TB'];
 
-/** `12,345`. */
+/** Formats a number with thousands separators, for example `12,345`. */
 export function countText(count: number): string {
   return Math.round(count)
     .toString()
     .replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-/** `1 node`, `2 nodes`. */
+/** Formats a number of znodes, for example `1 node` or `2 nodes`. */
 export function nodesText(count: number): string {
   return `${countText(count)} ${count === 1 ? 'node' : 'nodes'}`;
 }
 
-/** `512 bytes`, `1.5 MB`, in powers of 1000. */
+/** Formats a size in powers of 1000, for example `512 bytes` or `1.5 MB`. */
 export function bytesText(bytes: number): string {
   if (bytes === 1) return '1 byte';
   let value = bytes;
@@ -26,7 +26,7 @@ export function bytesText(bytes: number): string {
   return `${unit === 0 ? countText(value) : value.toFixed(1)} ${UNITS[unit] ?? ''}`;
 }
 
-/** `0:07`, `12:34`, `1:02:03`. */
+/** Formats a duration, for example `0:07`, `12:34` or `1:02:03`. */
 export function timeText(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000));
   const two = (value: number): string => value.toString().padStart(2, '0');

@@ -1,13 +1,14 @@
-/** What the way to a server asks (platform/way/ssh), put to the person at the terminal. */
+/** Shows the prompts of an SSH route (host key, password and so on) on the terminal. */
 
 import { onCancel, type CancelSignal } from '../../core/base/signal.ts';
 import type { AskPerson, WayAnswer, WayQuestion } from '../service/ports.ts';
 import type { Terminal } from './terminal.ts';
 
 /**
- * For `WaySettings.ask`. One question at a time: those of several connections wait for each other.
+ * Creates the prompt function for a route's settings. Prompts from several connections are queued and shown one at a
+ * time.
  *
- * @returns undefined without a terminal: whoever would ask fails at once then, and says what to do
+ * @returns undefined if there is no terminal. A route that needs a prompt then fails immediately, with instructions.
  */
 export function terminalAsker(terminal: Terminal): AskPerson | undefined {
   if (!terminal.isTty) return undefined;
@@ -34,7 +35,10 @@ async function put(
   return answer === null ? null : { text: answer, keep: false };
 }
 
-/** There is nothing to type (a key has to be touched): it is over when ssh goes on. */
+/**
+ * Shows a notice that needs no input, such as a request to touch a security key. The promise resolves when ssh
+ * continues.
+ */
 function notice(terminal: Terminal, { through, text }: WayQuestion, signal: CancelSignal): Promise<null> {
   terminal.say(`SSH to ${through}: ${text}\n`);
   return new Promise((resolve) => {

@@ -10,7 +10,7 @@ import { escapeNonAscii } from '../../core/model/report-json.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** What is at the other end of a pipe on Windows. */
+/** The shell that is probably at the other end of a pipe on Windows. */
 export type PipePeer = 'powershell5' | 'powershell7' | 'unknown';
 
 const OVERRIDE = 'Set ZOOSCOPE_RAW_PIPES=1 if the pipe keeps bytes unchanged';
@@ -19,10 +19,10 @@ const OUTPUT_WARNING =
 const LOST_CHARACTERS = 'Windows PowerShell replaces non-ASCII characters in a pipe with "?"';
 
 /**
- * PowerShell adds the user's module folder to PSModulePath, which otherwise has only those of the system. Programs that
- * it starts inherit the variable, so the result is a guess.
+ * Guesses the shell from PSModulePath, to which PowerShell adds the user's module folder. The result is only a guess,
+ * because programs started from PowerShell inherit the variable.
  *
- * @returns null where pipes keep bytes unchanged
+ * @returns null if pipes pass bytes through unchanged.
  */
 export function guessPipePeer(platform: string, env: Environment): PipePeer | null {
   if (platform !== 'win32' || env['ZOOSCOPE_RAW_PIPES'] === '1') return null;
@@ -31,7 +31,7 @@ export function guessPipePeer(platform: string, env: Environment): PipePeer | nu
   return folders.some((folder) => /\\WindowsPowerShell\\Modules\\?$/i.test(folder)) ? 'powershell5' : 'unknown';
 }
 
-/** @returns null unless the stream is a pipe on Windows; cmd's `<` and `>` pass the file itself */
+/** @returns null unless the stream is a pipe on Windows. The `<` and `>` of cmd pass the file itself, not a pipe. */
 export function findPipePeer(stream: { readonly isTTY?: boolean }): PipePeer | null {
   return stream.isTTY !== true && stream instanceof Socket ? guessPipePeer(process.platform, process.env) : null;
 }
@@ -47,8 +47,8 @@ function isJson(text: string): boolean {
 }
 
 /**
- * Creates a filter for each chunk of output. JSON reports become ASCII, which every code page preserves and every
- * parser reads as the same data. Text and raw values cannot be escaped, so they cause one warning in PowerShell.
+ * Creates a filter for each chunk of output. JSON reports are escaped to ASCII, which every code page preserves and
+ * every parser reads as the same data. Text and raw values cannot be escaped, so they cause one warning in PowerShell.
  */
 export function createOutputFilter(peer: PipePeer, warn = printWarning): <T>(chunk: T) => T | string {
   let shouldWarn = peer !== 'unknown';
@@ -73,10 +73,10 @@ export function protectStandardOutput(): void {
 }
 
 /**
- * Passes standard input on, and checks it for the changes that PowerShell makes.
+ * Yields the chunks of standard input, and checks them for the changes that PowerShell makes.
  *
- * @param kind `value` if the bytes are stored as they are, so that an added line ending matters
- * @throws UsageError FileFailed instead of passing on a chunk in which PowerShell 5.1 has probably lost characters
+ * @param kind Use `value` if the bytes are stored verbatim, so that an added line ending matters.
+ * @throws UsageError FileFailed if PowerShell 5.1 has probably replaced characters in a chunk.
  */
 export async function* checkPipedInput(
   chunks: AsyncIterable<Buffer>,
@@ -88,7 +88,7 @@ export async function* checkPipedInput(
   let shouldWarn = true;
   let last: Buffer | undefined;
   for await (const chunk of chunks) {
-    // A pipe that carries any other byte is not limited to ASCII.
+    // A single non-ASCII byte proves that the pipe is not limited to ASCII.
     mayBeLossy &&= isAscii(chunk);
     if (mayBeLossy && chunk.includes('??')) {
       const advice = `Pass the file by name instead. ${OVERRIDE}`;

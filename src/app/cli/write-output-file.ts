@@ -7,7 +7,7 @@ import { isStream, saveFile } from '../../platform/files/save-file.ts';
 import { fileFailure } from '../../platform/files/file-failure.ts';
 import { writtenPlace } from '../../platform/transfer/regular-file.ts';
 
-/** @throws UsageError FileFailed, also if the file exists and `overwrite` is false */
+/** @throws UsageError FileFailed if the write fails, or if the file exists and `overwrite` is false. */
 export async function writeOutputFile(name: string, content: string | Uint8Array, overwrite = true): Promise<void> {
   const data = Buffer.from(content);
   try {

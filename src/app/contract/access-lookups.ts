@@ -1,16 +1,16 @@
-/** What the connection dialog looks up, so that nobody has to type it: a Kerberos ticket, Kubernetes' contexts and servers. */
+/** Defines the lookups that fill in the connection dialog: the Kerberos ticket, and Kubernetes contexts and servers. */
 
 import * as v from 'valibot';
 import { KerberosAccess, KubernetesAccess } from './access.ts';
 import { command } from './define.ts';
 
-/** Who would log in. All is empty where that cannot be told before a login. */
+/** The Kerberos identity that a login would use. The fields are empty if it cannot be determined without logging in. */
 export const KerberosIdentity = v.object({
-  /** The ticket's, or those of the keytab. */
+  /** The principal of the cached ticket, or the principals in the keytab. */
   principals: v.array(v.string()),
-  /** When the ticket ends. */
+  /** The time at which the ticket expires. */
   untilMs: v.nullable(v.number()),
-  /** One clause, with what to do. */
+  /** A short description of the problem and how to fix it, or null if there is no problem. */
   problem: v.nullable(v.string()),
 });
 export type KerberosIdentity = v.InferOutput<typeof KerberosIdentity>;
@@ -18,7 +18,7 @@ export type KerberosIdentity = v.InferOutput<typeof KerberosIdentity>;
 export const KubeContext = v.object({ name: v.string(), namespace: v.string(), current: v.boolean() });
 export type KubeContext = v.InferOutput<typeof KubeContext>;
 
-/** A service, or the pods of one set, with a port of ZooKeeper's. */
+/** A Kubernetes service, or a set of related pods, that exposes a ZooKeeper port. */
 export const KubeServers = v.object({
   kind: v.picklist(['service', 'pods']),
   name: v.string(),
@@ -27,10 +27,10 @@ export const KubeServers = v.object({
 export type KubeServers = v.InferOutput<typeof KubeServers>;
 
 export const accessLookupCommands = {
-  /** Reads the ticket cache or the keytab; asks no KDC. */
+  /** Reads the ticket cache or the keytab without contacting the KDC. */
   'access.kerberosIdentity': command('read', KerberosAccess, KerberosIdentity),
-  /** Reads the kubeconfig; asks no cluster. */
+  /** Lists the contexts in the kubeconfig without contacting a cluster. */
   'access.kubeContexts': command('read', KubernetesAccess, v.array(KubeContext)),
-  /** Lists the pods and services of the namespace. Cancellable. */
+  /** Lists the ZooKeeper pods and services in the namespace. The call can be cancelled. */
   'access.kubeServers': command('read', KubernetesAccess, v.array(KubeServers)),
 };

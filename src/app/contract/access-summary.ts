@@ -1,8 +1,8 @@
-/** How a connection gets to its servers, in names that are the same in every language. */
+/** Summarizes how a connection reaches its servers, using only terms that need no translation. */
 
 import type { ProfileDraft } from './connections.ts';
 
-/** One text for each way and login, with every file of this machine that it would use. */
+/** Returns one line for each route and authentication method, including every local file that it would use. */
 export function accessSummary({ access, auth }: Pick<ProfileDraft, 'access' | 'auth'>): string[] {
   const { tls, sasl, ssh, kerberos, kubernetes, addresses } = access;
   const parts = [

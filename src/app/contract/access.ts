@@ -1,19 +1,22 @@
-/** How a connection reaches its servers, and as whom, besides the credentials of `auth`: TLS, SASL, Kerberos, SSH, Kubernetes, addresses. */
+/**
+ * Defines how a connection reaches its servers and authenticates: TLS, SASL, Kerberos, SSH, Kubernetes and address
+ * overrides. Credentials for addAuth are stored separately, in the profile's `auth`.
+ */
 
 import * as v from 'valibot';
 import { DNS_LABEL } from '../../core/model/cluster-names.ts';
 import { SERVER_PRINCIPAL } from '../../core/model/principal.ts';
 
-/** An absolute path on the machine of the host. */
+/** An absolute path on the machine that runs the backend. */
 const File = v.pipe(v.string(), v.minLength(1));
 
 export const TlsAccess = v.object({
-  /** Authorities to trust: PEM, PKCS#12 or JKS. Null: the system's. */
+  /** The file of trusted CA certificates (PEM, PKCS#12 or JKS). Null selects the system's trust store. */
   trustFile: v.nullable(File),
-  /** One's own certificate, and its key unless that has a file of its own: PEM, PKCS#12 or JKS. */
+  /** The client certificate file (PEM, PKCS#12 or JKS). It also contains the private key unless `keyFile` is set. */
   certificateFile: v.nullable(File),
   keyFile: v.nullable(File),
-  /** Certificates that a person takes although they do not fit: each for one server. */
+  /** Server certificates that the user accepted although they failed validation. Each applies to one server. */
   accepted: v.array(v.object({ server: v.string(), fingerprint: v.string() })),
 });
 export type TlsAccess = v.InferOutput<typeof TlsAccess>;
@@ -21,22 +24,22 @@ export type TlsAccess = v.InferOutput<typeof TlsAccess>;
 export const SaslAccess = v.object({ mechanism: v.picklist(['DIGEST-MD5']), user: v.pipe(v.string(), v.minLength(1)) });
 export type SaslAccess = v.InferOutput<typeof SaslAccess>;
 
-/** It is handed to another program. */
+/** A value that is passed to an external program, so it must not contain control characters. */
 const Argument = v.pipe(v.string(), v.regex(/^\P{Cc}{1,4096}$/u));
 
 export const KerberosAccess = v.object({
-  /** Who logs in. Null: whose ticket it is, or the first of the keytab. */
+  /** The client principal. Null selects the principal of the cached ticket, or the first one in the keytab. */
   principal: v.nullable(Argument),
-  /** Null: the ticket cache. */
+  /** The keytab file. Null selects the ticket cache. */
   keytab: v.nullable(Argument),
-  /** `service[/host][@REALM]`. Null: `zookeeper` at each server's host. */
+  /** The server principal, as `service[/host][@REALM]`. Null selects `zookeeper` with each server's host name. */
   serverPrincipal: v.nullable(v.pipe(v.string(), v.regex(SERVER_PRINCIPAL))),
-  /** A krb5.conf. Null: the system's. */
+  /** The path of a krb5.conf file. Null selects the system's file. */
   configFile: v.nullable(Argument),
 });
 export type KerberosAccess = v.InferOutput<typeof KerberosAccess>;
 
-/** Each is null for what kubectl takes by itself. */
+/** The settings for connecting through kubectl. A null field selects kubectl's default. */
 export const KubernetesAccess = v.object({
   context: v.nullable(Argument),
   namespace: v.nullable(v.pipe(v.string(), v.regex(DNS_LABEL))),
@@ -45,18 +48,20 @@ export const KubernetesAccess = v.object({
 export type KubernetesAccess = v.InferOutput<typeof KubernetesAccess>;
 
 export const SshAccess = v.object({
-  /** As `ssh` takes it: `[user@]host`, or a name of ~/.ssh/config. */
+  /** The destination as `ssh` accepts it: `[user@]host`, or a host alias from ~/.ssh/config. */
   destination: v.pipe(v.string(), v.trim(), v.minLength(1), v.regex(/^[^\s-]\S*$/)),
-  /** Null: what ~/.ssh/config says, else 22. */
+  /** The SSH port. Null selects the port in ~/.ssh/config, or else 22. */
   port: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535))),
 });
 export type SshAccess = v.InferOutput<typeof SshAccess>;
 
-/** Where a server is that this machine does not know, or knows elsewhere, by the name that the ensemble has for it. */
+/**
+ * Maps a server's name to its address, for a name that this machine cannot resolve or resolves to the wrong address.
+ */
 export const KnownAddress = v.object({
-  /** `host`, or `host:port` for one port alone. */
+  /** The name that the ensemble uses: `host`, or `host:port` to override only that port. */
   name: v.pipe(v.string(), v.minLength(1)),
-  /** `host`, or `host:port` where the port is another one, too. */
+  /** The address to connect to: `host`, or `host:port` if the port also differs. */
   address: v.pipe(v.string(), v.minLength(1)),
 });
 export type KnownAddress = v.InferOutput<typeof KnownAddress>;
@@ -66,24 +71,24 @@ export const Access = v.object({
   sasl: v.nullable(SaslAccess),
   ssh: v.nullable(SshAccess),
   addresses: v.array(KnownAddress),
-  /** In the place of `sasl`. */
+  /** Used instead of `sasl`. */
   kerberos: v.optional(KerberosAccess),
-  /** In the place of `ssh`. */
+  /** Used instead of `ssh`. */
   kubernetes: v.optional(KubernetesAccess),
 });
 export type Access = v.InferOutput<typeof Access>;
 
-/** Nothing but TCP. */
+/** Returns the access settings for a plain TCP connection. */
 export const direct = (): Access => ({ tls: null, sasl: null, ssh: null, addresses: [] });
 
-/** Whether the names of its servers are those of another network. */
+/** Returns whether the connection goes through SSH or kubectl, so that its server names belong to another network. */
 export const isTunnelled = ({ ssh, kubernetes }: Access): boolean => ssh !== null || kubernetes !== undefined;
 
-/** Tells one cluster and namespace from another; undefined outside of Kubernetes. */
+/** Returns a key that identifies the Kubernetes cluster and namespace, or undefined if Kubernetes is not used. */
 export const networkOf = ({ kubernetes }: Access): string | undefined =>
   kubernetes && JSON.stringify([kubernetes.kubeconfig, kubernetes.context, kubernetes.namespace]);
 
-/** What a TLS handshake showed (model/certificate.ts). */
+/** The server's certificate chain and its validation result, as seen in a TLS handshake. */
 export const CertificateReportShape = v.object({
   host: v.string(),
   protocol: v.string(),
@@ -102,7 +107,7 @@ export const CertificateReportShape = v.object({
   accepted: v.boolean(),
 });
 
-/** Passwords that belong to the access: of the three files, of the SASL user, and for SSH. */
+/** The names of the passwords in the access settings: one for each TLS file, one for SASL and one for SSH. */
 export const ACCESS_SECRETS = ['trustFile', 'certificateFile', 'keyFile', 'sasl', 'ssh'] as const;
 export const AccessSecretName = v.picklist(ACCESS_SECRETS);
 export type AccessSecretName = v.InferOutput<typeof AccessSecretName>;

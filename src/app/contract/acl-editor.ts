@@ -1,4 +1,7 @@
-/** What the ACL editor reads to preview a change: the ACLs of a subtree and the identities of the session. */
+/**
+ * Defines the calls with which the ACL editor previews a change. They read a subtree's ACLs and the session's
+ * identities.
+ */
 
 import * as v from 'valibot';
 import { command } from './define.ts';
@@ -7,7 +10,7 @@ import { AclShape, ConnectionRef, Count, ZPath } from './shapes.ts';
 export const ACL_SCAN_NODES_MAX = 1_000_000;
 export const ACL_SCAN_GROUPS_MAX = 5_000;
 
-/** A number of znodes and the first of their paths, in tree order. */
+/** A count of znodes, with the first few of their paths in tree order. */
 const PathSample = v.object({ count: Count, paths: v.array(ZPath) });
 export type PathSample = v.InferOutput<typeof PathSample>;
 
@@ -29,13 +32,15 @@ export type AclScan = v.InferOutput<typeof AclScan>;
 const Identity = AclShape.entries.id;
 
 export const aclEditorCommands = {
-  /** Reads the ACLs of a znode and its descendants in a separate session. Emits `node.progress`. Cancellable. */
+  /**
+   * Reads the ACLs of a znode and its descendants in a separate session. Emits `node.progress` and can be cancelled.
+   */
   'acl.scan': command(
     'read',
     v.object({ connectionId: v.string(), path: ZPath, jobId: v.string(), excludePaths: v.optional(v.array(ZPath)) }),
     AclScan,
   ),
-  /** See `SessionIdentities` in model/acl-rights.ts. */
+  /** Returns the identities of the session. `SessionIdentities` describes the fields. */
   'acl.identities': command(
     'read',
     ConnectionRef,

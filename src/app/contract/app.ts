@@ -1,4 +1,4 @@
-/** The app itself: what it is, and its settings. */
+/** Defines the calls for the app's version information, settings and notices. */
 
 import * as v from 'valibot';
 import { command } from './define.ts';
@@ -7,28 +7,28 @@ export const AppInfo = v.object({
   version: v.string(),
   host: v.picklist(['electron', 'web']),
   platform: v.string(),
-  /** Whether exports can be packed with zstd here. */
+  /** Whether this runtime can compress exports with zstd. */
   zstd: v.boolean(),
-  /** False where local servers end with the app in any case. */
+  /** Whether local servers can keep running after the app exits. */
   serversMayStay: v.boolean(),
-  /** A connection that the command line asked for, opened by the view at start. */
+  /** The saved connection that was named on the command line. The UI opens it at startup. */
   startProfileId: v.nullable(v.string()),
-  /** A file that it asked for; absolute. */
+  /** The absolute path of a file that was named on the command line. */
   startFile: v.optional(v.string()),
 });
 
 export const Settings = v.object({
   theme: v.picklist(['system', 'light', 'dark']),
   language: v.picklist(['system', 'en', 'zh-CN']),
-  /** Higher rows in the tree. */
+  /** Whether the tree uses taller rows. */
   comfortable: v.boolean(),
-  /** What looks like a secret in a node's value is dotted out until it is asked for. */
+  /** Whether text that looks like a secret in a znode's value is masked until the user reveals it. */
   hideSecrets: v.boolean(),
-  /** A node with more children asks before it is listed. */
+  /** The UI asks for confirmation before it lists a znode that has more children than this. */
   wideNodeChildren: v.pipe(v.number(), v.integer(), v.minValue(1)),
-  /** Re-read what is on screen when a watch says it changed. */
+  /** Whether visible znodes are read again when a watch reports a change. */
   liveRefresh: v.boolean(),
-  /** Ask each server for its state this often, ms; 0: only by hand. */
+  /** The interval at which each server's status is polled, in ms. Zero disables automatic polling. */
   clusterPollMs: v.pipe(v.number(), v.integer(), v.minValue(0)),
 });
 export type Settings = v.InferOutput<typeof Settings>;
@@ -43,12 +43,15 @@ export const DEFAULT_SETTINGS: Settings = {
   clusterPollMs: 2_000,
 };
 
-/** Something a person should know that belongs to no call: a document that could not be read, a keychain that is missing. */
+/**
+ * A message for the user that is not the result of a call, for example about an unreadable settings file or a missing
+ * keychain.
+ */
 export const Notice = v.object({
   id: v.string(),
   atMs: v.number(),
   level: v.picklist(['info', 'warning', 'error']),
-  /** StoredDocumentDamaged, StoredDocumentNewer, StoreFailed, ... */
+  /** The error code, such as StoredDocumentDamaged, StoredDocumentNewer or StoreFailed. */
   code: v.string(),
   message: v.string(),
 });
@@ -56,7 +59,7 @@ export type Notice = v.InferOutput<typeof Notice>;
 
 export const appCommands = {
   'app.info': command('read', v.object({}), AppInfo),
-  /** The notices since the app started, oldest first; at most 100. */
+  /** Returns up to 100 notices raised since the app started, oldest first. */
   'app.notices': command('read', v.object({}), v.array(Notice)),
   'settings.get': command('read', v.object({}), Settings),
   'settings.set': command('admin', v.partial(Settings), Settings),

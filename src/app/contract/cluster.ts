@@ -1,4 +1,4 @@
-/** The servers of a connect string, each asked for itself. */
+/** Defines the calls that poll the status of each server in a connect string. */
 
 import * as v from 'valibot';
 import { command } from './define.ts';
@@ -8,61 +8,66 @@ import { ConnectionRef, FailureShape, Id64 } from './shapes.ts';
 const ServerProduct = v.picklist(['zookeeper', 'keeper', 'zooscope']);
 
 export const ServerStatus = v.object({
-  /** host:port as in the connect string. */
+  /** The server's `host:port`, as written in the connect string. */
   server: v.string(),
-  /** up: it answered; silent: it listens but told nothing (srvr not allowed, or not serving); down: no connection. */
+  /**
+   * - `up`: the server reported its status.
+   * - `silent`: it accepts connections but reported no status, because it forbids `srvr` or is not serving.
+   * - `down`: the connection failed.
+   */
   reach: v.picklist(['up', 'silent', 'down', 'unknown']),
-  /** Why a silent server gave no state, unless it refused `srvr` or has no leader. */
+  /** Why a silent server reported no status. Absent if it refused `srvr` or has no leader. */
   silence: v.optional(v.picklist(['timeout', 'closed', 'unparsed'])),
   product: v.optional(ServerProduct),
   role: v.nullable(v.picklist(['leader', 'follower', 'observer', 'standalone', 'read-only'])),
-  /** Whether it was an observer when it last told its role, now or before. */
+  /** Whether the server was an observer the last time that it reported a role. */
   observes: v.boolean(),
   version: v.nullable(v.string()),
   zxid: v.nullable(Id64),
-  /** Null for ClickHouse Keeper, whose zxid is a plain counter. */
+  /** The epoch of `zxid`. Null for ClickHouse Keeper, whose zxid is a plain counter. */
   epoch: v.nullable(v.number()),
   counter: v.nullable(v.number()),
   /**
-   * Transactions that it lacks of what the ensemble had in the round before; in a first round, of the highest zxid that was
-   * seen. Null across epochs, where counters do not compare. ClickHouse Keeper reports its own lag, in Raft log entries.
+   * The number of transactions by which the server trails the ensemble's zxid from the previous poll. The first poll
+   * compares with the highest zxid seen. Null if the epochs differ, because their counters are not comparable.
+   * ClickHouse Keeper reports its own lag, in Raft log entries.
    */
   lag: v.nullable(v.number()),
-  /** As the server reports it, ms, since it began. */
+  /** The request latency since the server started, in ms, as the server reports it. */
   latencyMs: v.nullable(v.object({ min: v.number(), avg: v.number(), max: v.number() })),
-  /** The mean since the round before, ms; null where too little was asked of it. */
+  /** The mean latency since the previous poll, in ms. Null if the server handled too few requests. */
   recentLatencyMs: v.optional(v.nullable(v.number())),
-  /** From here to its answer, ms. */
+  /** The time that the server took to answer this poll, measured on this machine, in ms. */
   roundTripMs: v.nullable(v.number()),
   connections: v.nullable(v.number()),
   outstanding: v.nullable(v.number()),
   nodeCount: v.nullable(v.number()),
   received: v.nullable(v.number()),
   sent: v.nullable(v.number()),
-  /** From mntr where it is allowed; null otherwise. */
+  /** This field and the next three come from `mntr`. They are null if the server forbids that command. */
   watchCount: v.nullable(v.number()),
   ephemerals: v.nullable(v.number()),
   dataBytes: v.nullable(v.number()),
   syncedFollowers: v.nullable(v.number()),
-  /** What monitoring needs besides, under the names of mntr. */
+  /** Additional metrics for health monitoring, keyed by their `mntr` names. */
   figures: v.optional(v.record(v.string(), v.number())),
-  /** What was asked for and not allowed, e.g. "mntr". */
+  /** The four-letter commands that the server refused, such as "mntr". */
   refused: v.array(v.string()),
-  /** The server that this connection's session is on. */
+  /** Whether this connection's session is connected to this server. */
   current: v.boolean(),
   atMs: v.number(),
   failure: v.nullable(FailureShape),
 });
 export type ServerStatus = v.InferOutput<typeof ServerStatus>;
 
-/** A member that the ensemble's own configuration names. */
+/** A server that is listed in the ensemble's configuration. */
 export const ClusterMember = v.object({
   id: Id64,
-  /** False for an observer. */
+  /** Whether the member votes. False for an observer. */
   votes: v.boolean(),
-  /** Which server of the connect string it is; null when it is none, or that cannot be told. */
+  /** The matching server in the connect string. Null if there is none or it cannot be determined. */
   server: v.nullable(v.string()),
-  /** null: every vote counts the same. */
+  /** The member's group in a hierarchical quorum. Null if all votes have the same weight. */
   group: v.nullable(Id64),
   weight: Id64,
 });
@@ -72,26 +77,26 @@ export const ClusterStatus = v.object({
   connectionId: v.string(),
   atMs: v.number(),
   servers: v.array(ServerStatus),
-  /** As /zookeeper/config named them when a session could read it last; null: not known, or a server alone. */
+  /** The members in /zookeeper/config when it was last read. Null if they are unknown or the server is standalone. */
   members: v.nullable(v.array(ClusterMember)),
-  /** Whether the session stood on a server that takes writes. */
+  /** Whether the session was connected to a server that accepts writes. */
   takesWrites: v.boolean(),
-  /** Whether the servers that reported their version last were ClickHouse Keeper. It stays set during an outage. */
+  /** Whether the servers last identified themselves as ClickHouse Keeper. The flag stays set during an outage. */
   isKeeper: v.optional(v.boolean()),
 });
 export type ClusterStatus = v.InferOutput<typeof ClusterStatus>;
 
 export const clusterCommands = {
   /**
-   * For each member whose name is not known here: where it is, as far as the servers tell; empty where they do not. Asks
-   * each server once.
+   * Queries each server once to find the addresses of members whose names do not resolve on this machine. An address is
+   * empty if no server reports it.
    */
   'cluster.places': command('read', ConnectionRef, v.array(v.object({ name: v.string(), address: v.string() }))),
-  /** Asks every server once, now. */
+  /** Polls every server once, immediately. */
   'cluster.status': command('read', ConnectionRef, ClusterStatus),
   /**
-   * Starts or stops asking; the answers come by `cluster.changed`. At the interval of the settings and for every
-   * figure; `seldom`: some times a minute, and no more than it takes to know who is up.
+   * Starts or stops polling, and emits the results as `cluster.changed`. By default it reads all metrics at the
+   * interval in the settings. With `seldom`, it only checks which servers are up, a few times a minute.
    */
   'cluster.watch': command(
     'read',

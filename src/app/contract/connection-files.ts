@@ -1,4 +1,4 @@
-/** Saved connections from the files of other tools, and to and from a file for a team. */
+/** Defines the calls that import saved connections from other tools, and that share them with a team through a file. */
 
 import * as v from 'valibot';
 import { Profile, ProfileDraft } from './connections.ts';
@@ -11,19 +11,19 @@ export const CONNECTIONS_IN_FILE_MAX = 1_000;
 export const Tool = v.picklist(['Zooscope', 'ZooInspector', 'PrettyZoo', 'ZooNavigator']);
 export type Tool = v.InferOutput<typeof Tool>;
 
-/** A file's content, or one of `connectionFiles.installed`. */
+/** The file to import: either its content, or a path that `connectionFiles.installed` returned. */
 export const ImportSource = v.union([v.object({ bytes: Bytes }), v.object({ installed: v.string() })]);
 export type ImportSource = v.InferOutput<typeof ImportSource>;
 
-/** One connection of a file, without its passwords. */
+/** A connection found in an imported file, without its passwords. */
 export const ImportEntry = v.object({
   name: v.string(),
-  /** `saved`: there is one like it already. */
+  /** `saved` means that an equivalent connection is already saved. */
   state: v.picklist(['new', 'saved', 'unusable']),
-  /** Null for one that is unusable. */
+  /** The profile that would be saved, or null if the entry is unusable. */
   draft: v.nullable(ProfileDraft),
   passwords: Count,
-  /** Clauses: what is not taken over, or why nothing is. */
+  /** Short notes that say which settings are not imported, or why the entry is unusable. */
   notes: v.array(v.string()),
 });
 export type ImportEntry = v.InferOutput<typeof ImportEntry>;
@@ -32,15 +32,18 @@ export const ImportPreview = v.object({ tool: Tool, entries: v.array(ImportEntry
 export type ImportPreview = v.InferOutput<typeof ImportPreview>;
 
 export const connectionFileCommands = {
-  /** The files that other tools keep in the home directory of the host. */
+  /** Lists the connection files that other tools store in the user's home directory on the backend machine. */
   'connectionFiles.installed': command('read', v.object({}), v.array(v.object({ tool: Tool, file: v.string() }))),
   'connectionFiles.preview': command('read', v.object({ source: ImportSource }), ImportPreview),
-  /** Saves the new ones of `chosen`, which are places in the preview. Changes none that is saved, and connects to none. */
+  /**
+   * Saves the new connections among `chosen`, which holds indexes into the preview. It neither changes existing
+   * profiles nor opens a connection.
+   */
   'connectionFiles.import': command(
     'admin',
     v.object({ source: ImportSource, chosen: v.array(Count), passwords: v.boolean() }),
     v.array(Profile),
   ),
-  /** The text of a file with these connections, and without any secret. */
+  /** Returns the content of a file that holds these connections without their secrets. */
   'connectionFiles.export': command('read', v.object({ ids: v.array(v.string()) }), v.string()),
 };

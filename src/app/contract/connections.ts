@@ -1,4 +1,4 @@
-/** Saved connections (profiles) and open ones. */
+/** Defines the calls for saved connections (profiles) and open connections. */
 
 import * as v from 'valibot';
 import { ACCESS_SECRETS, Access, AccessSecretName, CertificateReportShape, direct } from './access.ts';
@@ -10,13 +10,13 @@ export const COLOURS = ['grey', 'red', 'orange', 'yellow', 'green', 'teal', 'blu
 export const ENVIRONMENTS = ['production', 'staging', 'development', 'local'] as const;
 export type ProfileEnvironment = (typeof ENVIRONMENTS)[number];
 
-/** One set of credentials, without its secret. */
+/** One addAuth credential of a profile, without its secret. */
 export const AuthEntry = v.object({
   id: v.string(),
   scheme: v.string(),
-  /** For digest: the user. */
+  /** The user name, for the digest scheme. */
   user: v.string(),
-  /** Whether a secret is kept for it. */
+  /** Whether a secret is stored for this credential. */
   hasSecret: v.boolean(),
 });
 
@@ -32,22 +32,25 @@ export const Profile = v.object({
   connectString: v.pipe(v.string(), v.trim(), v.minLength(1)),
   sessionTimeoutMs: ms(1_000, 3_600_000),
   connectTimeoutMs: ms(100, 600_000),
-  /** Whether a server that lost its quorum will do. */
+  /** Whether the client may connect to a read-only server that has lost its quorum. */
   canBeReadOnly: v.boolean(),
-  /** The servers' jute.maxbuffer, bytes. */
+  /** The servers' jute.maxbuffer, in bytes. */
   juteMaxBuffer: v.pipe(v.number(), v.integer(), v.minValue(1024)),
   auth: v.array(AuthEntry),
-  /** Left out by what was saved before there was anything but TCP. */
+  /** Profiles saved by older releases lack this field, and default to plain TCP. */
   access: v.optional(Access, direct),
-  /** Which passwords of `access` are kept. */
+  /** The passwords of the access settings that are stored. */
   keptSecrets: v.optional(v.array(AccessSecretName), () => []),
-  /** Set for a connection to a local server that this app made. */
+  /** The ID of the local ensemble that this profile connects to, or null for any other profile. */
   labId: v.nullable(v.string()),
   lastOpenedMs: v.nullable(v.number()),
 });
 export type Profile = v.InferOutput<typeof Profile>;
 
-/** A profile as the dialog sends it: no id for a new one; a secret that is left out stays as it is stored, null forgets it. */
+/**
+ * A profile as the connection dialog submits it. `id` is null for a new profile. An omitted secret keeps its stored
+ * value, and a null secret deletes it.
+ */
 export const ProfileDraft = v.object({
   ...v.omit(Profile, ['id', 'auth', 'keptSecrets', 'labId', 'lastOpenedMs']).entries,
   id: v.nullable(v.string()),
@@ -87,28 +90,31 @@ export const SessionState = v.picklist([
   'closed',
 ]);
 
-/** What the ensemble's configuration says of its servers, and the saved connection does not. */
+/** The differences between the ensemble's current configuration and the saved connect string. */
 export const EnsembleNews = v.object({
-  /** For the servers as they are now; null where the saved one names them, or that cannot be known. */
+  /** A connect string for the current members. Null if the saved one is up to date or the members are unknown. */
   connectString: v.nullable(v.string()),
-  /** host:port, of those that the saved connect string lacks, and has too many. */
+  /**
+   * The servers (`host:port`) that the saved connect string lacks. `removed` lists those that have left the ensemble.
+   */
   added: v.array(v.string()),
   removed: v.array(v.string()),
-  /** What members are called that cannot be found by that name from here; the connection has no address for them. */
+  /** The member host names that do not resolve on this machine and have no address override. */
   unknownNames: v.array(v.string()),
 });
 export type EnsembleNews = v.InferOutput<typeof EnsembleNews>;
 
-/** Ephemeral nodes of a session: how many, and the first of them. */
+/** The number of a session's ephemeral znodes, with the first few paths. */
 const Ephemerals = v.object({ count: Count, first: v.array(v.string()) });
 
 /**
- * An open connection, or an opened file: whatever has nodes in it, and answers the same reads. An expired session is
- * replaced by itself where no ephemeral node went with it; else it stays, with its last state, until reopened or closed.
+ * The state of an open connection or an open file, both of which support the same read calls. An expired session is
+ * replaced automatically if it owned no ephemeral znodes. Otherwise the connection stays expired until it is reopened
+ * or closed.
  */
 export const ConnectionState = v.object({
   connectionId: v.string(),
-  /** What it is where it is no live ensemble, and so what it cannot do. An ensemble leaves it out. */
+  /** Describes the open file and its capabilities. Absent for a live ensemble. */
   source: v.optional(StillSource),
   profileId: v.string(),
   name: v.string(),
@@ -117,40 +123,48 @@ export const ConnectionState = v.object({
   /** The name of another saved connection that marks these servers as production. `environment` is then production. */
   productionAlias: v.optional(v.string()),
   readOnly: v.boolean(),
-  /** It is saved as read-only, and is so again then; wall clock, ms. */
+  /** The time at which temporary write access ends and the connection is read-only again, in Unix ms. */
   writableUntilMs: v.optional(v.number()),
-  /** Present if the server is not ZooKeeper. See SERVER_TRAITS in model/capabilities.ts. */
+  /** Present if the server is not ZooKeeper. `SERVER_TRAITS` lists the differences. */
   product: v.optional(v.literal('keeper')),
   chroot: v.string(),
-  /** There is no such node: nothing can be read here before somebody makes it. */
+  /** Whether the chroot znode is missing. Nothing can be read until it is created. */
   chrootMissing: v.optional(v.boolean()),
-  /** Those that the session may be on. They follow the ensemble where it tells. */
+  /**
+   * The servers that the session may connect to. The list follows the ensemble's configuration if that is available.
+   */
   servers: v.array(v.string()),
   ensemble: EnsembleNews,
   state: SessionState,
-  /** The server it is, or was last, connected to. */
+  /** The server to which the session is connected, or was last connected. */
   server: v.nullable(v.string()),
   sessionId: Id64,
   sessionTimeoutMs: v.number(),
   lastZxid: Id64,
-  /** Why it is in this state. */
+  /** The cause of the current state. */
   reason: v.nullable(v.string()),
   sinceMs: v.number(),
   juteMaxBuffer: v.number(),
-  /** The saved settings are others than those of the session: they count from its next one. */
+  /** Whether the saved profile has changed since the session opened. The changes apply to the next session. */
   outdated: v.boolean(),
-  /** It is tried again, and will not do before somebody changes something: the settings, an answer, the server. */
+  /**
+   * Whether reconnecting cannot succeed until the user acts, by changing the settings, answering a prompt or fixing the
+   * server.
+   */
   needsPerson: v.boolean(),
-  /** Those that were created here and went with its session, which expired. */
+  /** The ephemeral znodes that were created through this connection and deleted when its session expired. */
   lostEphemerals: v.optional(Ephemerals),
   load: v.object({ inFlight: Count, queued: Count, watches: Count }),
   totals: v.object({ requests: Count, bytesOut: Count, bytesIn: Count }),
 });
 export type ConnectionState = v.InferOutput<typeof ConnectionState>;
 
-/** What ends with a session, and is not there again with the next one. */
+/** Describes what is lost if the session is closed. A new session does not restore it. */
 export const SessionEnding = v.object({
-  /** Its ephemeral nodes: how many, and the first of them. Servers before 3.6 cannot tell: then those that were created here. */
+  /**
+   * The session's ephemeral znodes. Servers before 3.6 cannot list them, so only those created through this connection
+   * are counted there.
+   */
   ephemerals: Ephemerals,
   outdated: v.boolean(),
 });
@@ -158,7 +172,7 @@ export type SessionEnding = v.InferOutput<typeof SessionEnding>;
 
 export const TEST_STEPS = ['tunnel', 'kubernetes', 'name', 'socket', 'tls', 'session', 'auth', 'root'] as const;
 
-/** What a line of a connection test says in words; the view has a text for each. */
+/** The message of a connection test step, as a translation key and its parameters. */
 const TestSaid = v.object({
   key: v.picklist([
     'address',
@@ -182,33 +196,33 @@ const TestSaid = v.object({
 });
 export type TestSaid = v.InferOutput<typeof TestSaid>;
 
-/** One layer of a connection test; those up to `tls` have a line for each server. */
+/** The result for one layer of a connection test. The layers up to `tls` have one result per server. */
 export const TestStep = v.object({
   step: v.picklist(TEST_STEPS),
   server: v.nullable(v.string()),
   outcome: v.picklist(['running', 'ok', 'warning', 'failed', 'skipped']),
-  /** Null while it runs, and where `detail` says all. */
+  /** Null while the step is running, or if `detail` is the whole message. */
   said: v.nullable(TestSaid),
-  /** What is the same in every language: addresses, a protocol, or why it failed in the words of a program. */
+  /** Text that is not translated: addresses, a protocol name, or an external program's error message. */
   detail: v.string(),
   failure: v.nullable(FailureShape),
   tookMs: v.nullable(v.number()),
-  /** For `tls`: what the server showed, also where it was refused. */
+  /** The certificate that the server presented in the `tls` step, even if it was rejected. */
   certificate: v.optional(CertificateReportShape),
 });
 export type TestStep = v.InferOutput<typeof TestStep>;
 
-/** A secret that a session to a profile has to have and that is not stored. Each kind that is added has a text in the view. */
+/** A secret that a profile needs to open a session but that is not stored. Every `kind` needs a label in the UI. */
 export const Need = v.object({
-  /** Names it within its profile. */
+  /** Identifies the secret within its profile. */
   id: v.string(),
-  /** `auth`: one of the credentials; else the password of the access settings that has this name. */
+  /** `auth` is an addAuth credential. Any other value names a password of the access settings. */
   kind: v.picklist(['auth', ...ACCESS_SECRETS]),
-  /** For `auth` its scheme; empty for the others. */
+  /** The authentication scheme if `kind` is `auth`, and otherwise empty. */
   scheme: v.string(),
-  /** For `auth` and `sasl`; empty for the others. */
+  /** The user name if `kind` is `auth` or `sasl`, and otherwise empty. */
   user: v.string(),
-  /** It was given, or left out on purpose, since the app began: a session can be opened. */
+  /** Whether the user has entered or skipped this secret since the app started, so that a session can be opened. */
   answered: v.boolean(),
 });
 export type Need = v.InferOutput<typeof Need>;
@@ -219,13 +233,13 @@ export const connectionCommands = {
   'profiles.list': command('read', v.object({}), v.array(Profile)),
   'profiles.save': command('admin', ProfileDraft, Profile),
   'profiles.remove': command('admin', v.object({ id: v.string() }), v.null()),
-  /** Walks the layers; each step is also told by `profiles.testStep` while it runs. Cancellable. */
+  /** Tests the connection layer by layer. Emits `profiles.testStep` for each step and can be cancelled. */
   'profiles.test': command('read', v.object({ testId: v.string(), draft: ProfileDraft }), v.array(TestStep)),
-  /** What a session to the profile lacks. Empty: everything is stored. */
+  /** Lists the secrets that the profile needs but does not store. */
   'connections.needs': command('read', v.object({ profileId: v.string() }), v.array(Need)),
   /**
-   * Gives what is needed, by the ids of `connections.needs`; null: to be left out. With `keep` it lasts until the app
-   * ends, else until the connection is closed. It is never stored.
+   * Supplies the secrets that `connections.needs` listed. A null secret is skipped. Secrets are held in memory only:
+   * until the app exits if `keep` is true, and otherwise until the connection is closed.
    */
   'connections.give': command(
     'admin',
@@ -237,34 +251,42 @@ export const connectionCommands = {
     v.null(),
   ),
   /**
-   * Resolves at once, in state connecting or connected; the state then comes by events. Fails with SecretsMissing, its
-   * reason naming the profile, while something is needed; so does every command that opens a session to a profile.
+   * Opens a connection and resolves immediately, in state `connecting` or `connected`. Later states arrive as events.
+   * Like every call that opens a session, it fails with SecretsMissing, which names the profile, if a required secret
+   * is missing.
    */
   'connections.open': command('admin', v.object({ profileId: v.string() }), ConnectionState),
   'connections.close': command('admin', ConnectionRef, v.null()),
-  /** A new session, by the saved settings, in the place of the present one; same connectionId. A person's watches are set again. */
+  /**
+   * Replaces the session with a new one that uses the saved settings. The `connectionId` is unchanged, and the user's
+   * watches are set again.
+   */
   'connections.reopen': command('admin', ConnectionRef, ConnectionState),
-  /** Makes the chroot with what is missing above it, then opens a new session on it. */
+  /** Creates the chroot znode and its missing ancestors, then opens a new session. */
   'connections.makeChroot': command('write', ConnectionRef, ConnectionState),
-  /** Lets a read-only connection write for WRITE_PERMIT_MINUTES, or ends that. What is saved stays as it is. */
+  /**
+   * Grants or revokes write access on a read-only connection. Access lasts for TEMPORARY_WRITE_ACCESS_MINUTES, and the
+   * saved profile does not change.
+   */
   'connections.allowWrites': command(
     'admin',
     v.object({ ...ConnectionRef.entries, allowed: v.boolean() }),
     ConnectionState,
   ),
-  /** What would end with the session. */
+  /** Reports what would be lost if the session were closed. */
   'connections.ending': command('read', ConnectionRef, SessionEnding),
   'connections.list': command('read', v.object({}), v.array(ConnectionState)),
   /**
-   * Opens an export to be browsed: it is gone through to its end first, told by `connections.openingFile`. Cancellable.
-   * One that is open already is given back. `edited`: it was changed on purpose, its checksum and counts need not fit.
+   * Opens an export for browsing, or returns its connection if it is already open. The call reads the whole file first,
+   * emits `connections.openingFile` and can be cancelled. `edited` allows a file whose checksum and counts do not
+   * match.
    */
   'connections.openFile': command(
     'admin',
     v.object({ file: v.string(), edited: v.optional(v.boolean()) }),
     ConnectionState,
   ),
-  /** Adds credentials to the running session. */
+  /** Adds credentials to the current session. */
   'connections.addAuth': command(
     'admin',
     v.object({ connectionId: v.string(), scheme: v.string(), user: v.string(), secret: v.string() }),
@@ -277,6 +299,6 @@ export const connectionEvents = {
   'profiles.testStep': v.object({ testId: v.string(), index: v.number(), step: TestStep }),
   'connections.changed': ConnectionState,
   'connections.closed': ConnectionRef,
-  /** How far it is: nodes that were gone through. */
+  /** Reports how many znodes have been read from a file that is being opened. */
   'connections.openingFile': v.object({ file: v.string(), nodes: Count }),
 };

@@ -1,4 +1,4 @@
-/** All that the view may ask of the app, and all that the app tells it by itself. */
+/** Lists every command that the UI can call on the backend, and every event that the backend can emit. */
 
 import type { InferOutput } from 'valibot';
 import { accessLookupCommands } from './access-lookups.ts';

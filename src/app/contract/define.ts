@@ -1,19 +1,20 @@
-/** How commands and events are written down. */
+/** Provides the helpers and types for defining the commands and events of the contract. */
 
 import type { BaseIssue, BaseSchema, InferOutput } from 'valibot';
 
 export type Schema<T = unknown> = BaseSchema<unknown, T, BaseIssue<unknown>>;
 
 /**
- * - read: changes nothing on an ensemble
- * - write: changes an ensemble; refused on a read-only connection
- * - admin: changes the app itself (settings, profiles, local servers), or opens and closes connections
+ * The access level of a command.
+ * - `read`: changes nothing on an ensemble.
+ * - `write`: changes an ensemble, and is rejected on a read-only connection.
+ * - `admin`: changes the app (settings, profiles, local servers), or opens or closes a connection.
  */
 export type Access = 'read' | 'write' | 'admin';
 
 export interface Command<P extends Schema = Schema, R extends Schema = Schema> {
   readonly access: Access;
-  /** A write command's params always name their connection. */
+  /** The parameters of a write command always include its `connectionId`. */
   readonly params: P;
   readonly result: R;
 }

@@ -1,4 +1,4 @@
-/** Deleting znodes: a preview makes a plan, and the deletion carries out that plan. */
+/** Defines the calls for deleting znodes. A preview creates a plan, and the deletion executes that plan. */
 
 import * as v from 'valibot';
 import { command } from './define.ts';
@@ -21,68 +21,76 @@ export const SelectionSummary = v.object({
   canIncludeDescendants: v.boolean(),
   /** How many selected znodes no longer exist. */
   missing: Count,
-  /** How many planned znodes are unselected descendants, and the first of them. */
+  /** The number of planned znodes that are unselected descendants. `unselectedSample` lists the first few. */
   unselected: Count,
   unselectedSample: v.array(v.string()),
 });
 export type SelectionSummary = v.InferOutput<typeof SelectionSummary>;
 
-/** What a deletion would take, counted without reading data. */
+/** Describes what a deletion would remove. It is computed without reading any values. */
 export const DeletePreview = v.object({
   path: ZPath,
-  /** The selected znodes, relative to `path`, which itself stays. */
+  /** The selected znodes, relative to `path`. The znode at `path` is not deleted. */
   only: v.optional(v.array(v.string())),
-  /** What became of the selection in `only`. */
+  /** How the plan differs from the selection in `only`. */
   selection: v.optional(SelectionSummary),
-  /** Those that go. */
+  /** The number of znodes that will be deleted. */
   nodes: Count,
   bytes: Count,
   ephemerals: Count,
-  /** Those that stay: they have children that cannot be listed, or something below them does. */
+  /** The number of znodes that will remain because their children, or a descendant's children, cannot be listed. */
   staying: Count,
-  /** Of those that go: how many do not show their version, so that they go whatever was done to them since. */
+  /**
+   * The number of planned znodes whose version cannot be read. They are deleted even if they change after the preview.
+   */
   unseen: Count,
   /** How many of the planned znodes cannot be read, so that History cannot record them. Absent if none. */
   unrecorded: v.optional(Count),
   /** How many of the planned znodes have masked digest hashes, so that History lacks their ACL. Absent if none. */
   maskedAcls: v.optional(Count),
-  /** Nodes whose children could not be listed. */
+  /** The znodes whose children could not be listed. */
   unreadable: v.array(v.string()),
-  /** True when there are more nodes than `limit`: then nothing is offered for deletion. */
+  /** Whether the subtree has more znodes than `limit`. A truncated preview cannot be executed. */
   truncated: v.boolean(),
-  /** The first paths, parents before children. */
+  /** The first few planned znodes, with parents before their children. */
   sample: v.array(v.object({ path: v.string(), ephemeral: v.boolean(), dataLength: Count, version: v.number() })),
-  /** Names this preview; deletion goes by it, so that it takes what was shown and nothing else. */
+  /** Identifies this preview. The deletion requires the token, so that it removes only what the user saw. */
   token: v.string(),
 });
 export type DeletePreview = v.InferOutput<typeof DeletePreview>;
 
 export const DeleteOutcome = v.object({
   deleted: Count,
-  /** Left alone, with the reason: changed or gained children since the preview, or refused. */
+  /**
+   * The skipped znodes, each with its reason: it changed or gained children after the preview, or the server refused.
+   */
   left: v.array(v.object({ path: v.string(), failure: FailureShape })),
   cancelled: v.boolean(),
-  /** How many were left alone or failed, where `left` names only the first of them. */
+  /** The total number of skipped or failed znodes. Present if `left` is truncated. */
   leftCount: v.optional(Count),
-  /** How many were never tried, because it was cancelled or stopped. */
+  /** The number of znodes that were not attempted because the deletion was cancelled or stopped. */
   untouched: v.optional(Count),
-  /** What stopped it before its end: a lost connection, an ended session. */
+  /** The error that stopped the deletion early, such as a lost connection or an expired session. */
   stopped: v.optional(v.nullable(FailureShape)),
   /** How many planned znodes another client deleted first. Absent if none. */
   alreadyGone: v.optional(Count),
-  /** Znodes whose reply was lost and that could not be checked afterwards. They may be deleted. Absent if none. */
+  /**
+   * Znodes whose reply was lost and that could not be checked afterwards. They may have been deleted. Absent if none.
+   */
   unconfirmed: v.optional(v.array(v.string())),
 });
 export type DeleteOutcome = v.InferOutput<typeof DeleteOutcome>;
 
 export const deletionCommands = {
-  /** Walks the subtree with a bounded number of requests in flight; progress by `node.progress`. Cancellable. */
+  /** Scans the subtree with limited concurrency and plans its deletion. Emits `node.progress` and can be cancelled. */
   'node.deletePreview': command(
     'read',
     v.object({
       ...target,
       only: v.optional(v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(SELECTED_MAX))),
-      /** False: a znode of `only` that has unselected descendants is skipped. By default they are deleted with it. */
+      /**
+       * If false, a znode in `only` that has unselected descendants is skipped. By default they are deleted with it.
+       */
       descendants: v.optional(v.boolean()),
       /** A znode of `only` that was modified or recreated since the user saw it is skipped. */
       expected: v.optional(v.pipe(v.array(ExpectedNode), v.maxLength(SELECTED_MAX))),
@@ -91,6 +99,9 @@ export const deletionCommands = {
     }),
     DeletePreview,
   ),
-  /** Deletes what the preview showed, children first, each with the version that was seen. Cancellable. */
+  /**
+   * Deletes the previewed znodes, children first, each with the version that the preview read. The call can be
+   * cancelled.
+   */
   'node.delete': command('write', v.object({ ...target, token: v.string(), jobId: v.string() }), DeleteOutcome),
 };

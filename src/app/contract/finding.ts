@@ -1,6 +1,6 @@
 /**
- * A finding: something odd that a view or a check saw. It is data, so that each view words it in its reader's language:
- * `finding.<code>` in the messages, filled in by the facts.
+ * Defines a finding, which is a problem that a check detected. A finding holds data instead of text, so that the UI can
+ * translate it: the message `finding.<code>` is filled in from `facts`.
  */
 
 import * as v from 'valibot';
@@ -8,9 +8,9 @@ import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
 import { Id64, ZPath } from './shapes.ts';
 
 export const Finding = v.object({
-  /** Why, in one word. */
+  /** Identifies the kind of problem. */
   code: v.string(),
-  /** Wrong by now; risky; only to know. */
+  /** The severity: error (`wrong`), warning (`risky`) or info (`note`). */
   tone: v.picklist(['wrong', 'risky', 'note']),
   confidence: v.picklist(CONFIDENCE_LEVELS),
   subject: v.variant('kind', [
@@ -18,9 +18,12 @@ export const Finding = v.object({
     v.object({ kind: v.literal('session'), session: Id64 }),
     v.object({ kind: v.literal('server'), server: v.string() }),
   ]),
-  /** What fills in the sentence. Names that end with `Ms` are times: of the wall clock with `AtMs`, else how long. */
+  /**
+   * The parameters of the message. A name that ends in `AtMs` is a Unix time, and any other that ends in `Ms` is a
+   * duration.
+   */
   facts: v.record(v.string(), v.union([v.string(), v.number()])),
-  /** Other nodes that belong to it, in an order that the code explains. */
+  /** The related znodes. The meaning of their order depends on `code`. */
   paths: v.array(ZPath),
   /** The offered action: `open` shows the subject. `delete` deletes it, and only a confirmed finding may offer it. */
   repair: v.nullable(v.picklist(['delete', 'open'])),

@@ -5,83 +5,86 @@
  */
 
 export const HINTS = [
-  /** The name of the host is not known: spelling, VPN, DNS. */
+  /** The host name does not resolve. Check the spelling, the VPN and DNS. */
   'hint.checkName',
-  /** Nothing listens there: host, port, firewall, whether the server runs. */
+  /** Nothing is listening at the address. Check the host, the port, the firewall and whether the server is running. */
   'hint.checkPort',
-  /** Another program or another port of the server listens there. */
+  /** The port belongs to another program, or is not the server's client port. */
   'hint.clientPort',
-  /** It listens and says nothing useful: not a ZooKeeper client port, TLS only, or no quorum. */
+  /**
+   * The port is open but gives no valid reply. It is not a ZooKeeper client port, requires TLS, or the server has no
+   * quorum.
+   */
   'hint.checkServer',
-  /** A member without a leader: an election, or too few servers. */
+  /** The server has no leader, because an election is in progress or too few servers are running. */
   'hint.notServing',
   'hint.checkConnectString',
-  /** A certificate that nobody trusted has signed: compare it, then accept it or trust its authority. */
+  /** No trusted CA signed the certificate. Verify it, then accept it or trust its CA. */
   'hint.trust',
   'hint.certificateName',
   'hint.certificateDates',
-  /** The server wants to see a certificate, or another one. */
+  /** The server requires a client certificate, or rejected the one that was sent. */
   'hint.clientCertificate',
-  /** TLS on a port without it, or the reverse. */
+  /** The client used TLS on a plaintext port, or plaintext on a TLS port. */
   'hint.otherKind',
-  /** A file with keys or certificates: the file, or its password. */
+  /** A key or certificate file is invalid, or its password is wrong. */
   'hint.tlsFile',
   'hint.tlsFields',
-  /** The settings of the server for TLS. */
+  /** Check the server's TLS settings. */
   'hint.serverTls',
   'hint.checkCredentials',
   /** Add credentials that the ACL allows. */
   'hint.addAuth',
-  /** The session is over: open a new one. */
+  /** The session has ended. Open a new one. */
   'hint.reopen',
-  /** The connection was lost: wait for it to come back, then look before trying again. */
+  /** The connection was lost. After it reconnects, check whether the operation succeeded before retrying. */
   'hint.lookThenRetry',
   'hint.retry',
   'hint.later',
-  /** The node is gone or new: refresh. */
+  /** The znode was deleted or created in the meantime. Refresh the view. */
   'hint.refresh',
-  /** Somebody changed it: compare and decide. */
+  /** Another client changed the znode. Compare the two versions and choose one. */
   'hint.compare',
   'hint.chooseOtherName',
-  /** Delete the children first, or make a new preview. */
+  /** Delete the children first, or create a new preview. */
   'hint.children',
   'hint.newPreview',
   'hint.checkAcl',
-  /** Over jute.maxbuffer: make it smaller, or raise the limit on every server and in the connection. */
+  /** The request exceeds jute.maxbuffer. Make it smaller, or raise the limit on every server and in the profile. */
   'hint.tooBig',
   'hint.quota',
-  /** The server is too old for this, or it is switched off there. */
+  /** The server is too old for this feature, or has it disabled. */
   'hint.olderServer',
-  /** The server has lost its quorum and takes no writes. */
+  /** The server has lost its quorum and accepts no writes. */
   'hint.noQuorum',
-  /** The connection is set to read-only. */
+  /** The connection is configured as read-only. */
   'hint.readOnlyConnection',
   /** The chroot of the connect string does not exist. */
   'hint.chroot',
-  /** Root cannot be read; any path can still be opened. */
+  /** The root znode is unreadable, but other paths can still be opened directly. */
   'hint.openPath',
   'hint.checkPath',
-  /** An export that is no export, is broken, or is not there: another file, or the one it was made from. */
+  /** The export file is missing, corrupt or not an export. Choose another file, or export again. */
   'hint.checkFile',
   'hint.dataDir',
-  /** There is no such file, or it is none. */
+  /** The path does not exist or is not a file. */
   'hint.otherFile',
-  /** The system lets this user not at the file. */
+  /** The operating system denies this user access to the file. */
   'hint.fileRights',
-  /** What is to be written has no parent there. */
+  /** The parent of the target znode does not exist. */
   'hint.makeParent',
-  /** A transfer ends at nodes that differ: the rule for them, or the nodes, have to change. */
+  /** A transfer stopped at znodes that differ. Change the conflict policy or the znodes. */
   'hint.otherPolicy',
-  /** The disk refused: space, rights. */
+  /** A disk operation failed. Check the free space and the permissions. */
   'hint.checkDisk',
-  /** No keychain: passwords can be kept under a passphrase, or in memory. */
+  /** No keychain is available. Passwords can be stored under a passphrase or held in memory. */
   'hint.keepOtherwise',
-  /** The local server did not run: see its log. */
+  /** The local server failed to start. Check its log. */
   'hint.localServer',
-  /** The view lost its host: it comes back by itself, or Zooscope has to be opened again. */
+  /** The UI lost its connection to the backend. If it does not reconnect automatically, restart Zooscope. */
   'hint.appLost',
   'hint.chooseAcl',
-  /** Ours: please report it. */
+  /** The failure is a bug in Zooscope and should be reported. */
   'hint.report',
 ] as const;
 

@@ -1,35 +1,41 @@
-/** The journal of what this app overwrote and deleted, kept on disk before it did, and its undo. */
+/**
+ * Defines the calls for History, the undo journal. Before the app overwrites or deletes a znode, it records the old
+ * state on disk.
+ */
 
 import * as v from 'valibot';
 import { command } from './define.ts';
 import { Count, ZPath } from './shapes.ts';
 import { TransferJob, TransferNode } from './jobs.ts';
 
-/** One act of a person: a save, an ACL change, a deletion, a job. */
+/** One user action in the undo journal, such as a save, an ACL change, a deletion or a transfer job. */
 export const HistoryOperation = v.object({
   operationId: v.string(),
   atMs: v.number(),
-  /** For people: the connection's name. */
+  /** The name of the connection, for display. */
   ensemble: v.string(),
   profileId: v.string(),
   kind: v.picklist(['setData', 'setAcl', 'delete', 'transfer', 'undo', 'create']),
-  /** The node, or the topmost of many. */
+  /** The affected znode, or the root of the affected subtree. */
   path: ZPath,
-  /** Only nodes below it: the one at the path stays. */
+  /** Set if the operation affected only the descendants of `path`. */
   below: v.optional(v.literal(true)),
-  /** The node got this path: what was under the old one is kept. */
+  /** The new path, if the operation was a rename. The journal holds the znodes at the old path. */
   renamedTo: v.optional(ZPath),
-  /** Of a transfer: what its job is called (`JobKind`). Older operations have none. */
+  /** The `TransferJobKind` of a transfer. Operations recorded by older releases lack it. */
   job: v.optional(v.string()),
   nodes: Count,
   bytes: Count,
-  /** kept: written down, whether it took place is not known (a crash); done; undone; partly: an undo left something. */
+  /**
+   * - `kept`: the operation was journaled, but it is unknown whether it ran, for example after a crash.
+   * - `partly`: an undo restored only some of its znodes.
+   */
   state: v.picklist(['kept', 'done', 'undone', 'partly']),
 });
 export type HistoryOperation = v.InferOutput<typeof HistoryOperation>;
 
 export const HistoryEntry = v.object({
-  /** Its place in the operation, from 0. */
+  /** The zero-based position of the entry in its operation. */
   index: Count,
   path: ZPath,
   action: v.picklist(['setData', 'setAcl', 'delete', 'create']),
@@ -42,7 +48,10 @@ export const HistoryEntry = v.object({
 export type HistoryEntry = v.InferOutput<typeof HistoryEntry>;
 
 export const historyCommands = {
-  /** Newest first. `profileId` null: of all ensembles; `path`: operations that touched it, or with `below` anything at or below it. */
+  /**
+   * Lists operations, newest first. A null `profileId` matches all connections. `path` matches operations that affected
+   * that znode or, with `below`, its subtree.
+   */
   'history.list': command(
     'read',
     v.object({
@@ -60,11 +69,12 @@ export const historyCommands = {
     /** `damaged` counts the entries that can no longer be read, and is absent if there are none. */
     v.object({ entries: v.array(HistoryEntry), total: Count, damaged: v.optional(Count) }),
   ),
-  /** The node as it was. */
+  /** Returns a znode as it was before the operation. */
   'history.value': command('read', v.object({ operationId: v.string(), index: Count }), TransferNode),
   /**
-   * Puts back what an operation took, as a job. A node that somebody has changed since is left and reported under
-   * `leave`, and overwritten (with the version that is seen) under `overwrite`. `indexes` null: all of it.
+   * Starts a job that undoes the entries in `indexes`, or all entries if it is null. A znode that has changed since the
+   * operation is skipped and reported if `conflicts` is `leave`. With `overwrite`, it is overwritten using its current
+   * version.
    */
   'history.undo': command(
     'write',
@@ -76,12 +86,12 @@ export const historyCommands = {
     }),
     TransferJob,
   ),
-  /** Forgets operations for good; null: all. */
+  /** Permanently deletes the given operations from the journal, or all operations if `operationIds` is null. */
   'history.forget': command('admin', v.object({ operationIds: v.nullable(v.array(v.string())) }), v.object({})),
 };
 
 export const historyEvents = {
-  /** Added or changed. */
+  /** Emitted when an operation is added or updated. */
   'history.operation': HistoryOperation,
   'history.forgotten': v.object({ operationIds: v.nullable(v.array(v.string())) }),
 };

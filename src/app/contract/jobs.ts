@@ -1,11 +1,14 @@
-/** Jobs on many nodes: export, import, copy, move, delete, ACLs, comparison. Every job is seen by every view. */
+/**
+ * Defines the calls for transfer jobs, which export, import, copy, move, delete or compare subtrees, or set their ACLs.
+ * Every connected UI sees every job.
+ */
 
 import * as v from 'valibot';
 import { WARNING_KINDS } from '../../core/model/job-warnings.ts';
 import { command } from './define.ts';
 import { AclShape, Count, Data, FailureShape, Id64, StatShape, ZPath } from './shapes.ts';
 
-/** What a session did at or below a path, in a server's logs. */
+/** Selects the changes that one session made at or below a path, in a server's transaction logs. */
 export const SessionDeeds = v.object({
   session: Id64,
   path: ZPath,
@@ -16,14 +19,19 @@ export const SessionDeeds = v.object({
 export type SessionDeeds = v.InferOutput<typeof SessionDeeds>;
 
 const LiveRef = v.object({ kind: v.literal('live'), connectionId: v.string(), path: ZPath });
-/** A file of the machine on which the app runs, by its absolute path; `below`: a part of it, relative, empty for all. */
+/**
+ * A file on the backend machine, given by its absolute path. `below` is the relative path of a subtree in it, or empty
+ * for the whole file.
+ */
 const FileRef = v.object({
   kind: v.literal('file'),
   file: v.string(),
   below: v.string(),
-  /** It was changed on purpose: its checksum and counts need not fit. */
+  /** Allows a file that was edited on purpose, so its checksum and counts need not match. */
   edited: v.optional(v.boolean()),
-  /** It is a data directory: its tree at this zxid, or the nodes as they were before these deeds. */
+  /**
+   * Present for a data directory. Selects the tree at this zxid, or the znodes as they were before a session's changes.
+   */
   at: v.optional(v.union([Id64, SessionDeeds])),
 });
 export const TransferSide = v.variant('kind', [LiveRef, FileRef]);
@@ -34,7 +42,7 @@ export type TransferPolicy = v.InferOutput<typeof TransferPolicy>;
 
 const Choice = v.object({ path: v.string(), below: v.boolean(), ifMissing: v.optional(v.boolean()) });
 
-/** What a job reads, and writes: `connectionId` and `path` name the subtree that is written, where one is. */
+/** The subtree that a job writes to. For an export, it is the subtree that the job reads. */
 const target = { connectionId: v.string(), path: ZPath };
 const taking = { ephemerals: v.boolean(), acl: v.boolean() };
 
@@ -45,15 +53,18 @@ export const ExportWork = v.object({
   file: v.string(),
   compression: v.picklist(['none', 'gzip', 'zstd']),
   overwriteFile: v.boolean(),
-  /** Filled in by the app where `connectionId` is that of a data directory. */
+  /** The backend sets this field if `connectionId` refers to a data directory. */
   from: v.optional(FileRef),
-  /** Left out: our own, which holds everything. */
+  /** The file format. The default is Zooscope's own format, which is lossless. */
   format: v.optional(v.picklist(['zkui'])),
-  /** Left out: all. Else the node itself and these below it. */
+  /** Exports only the root znode and these descendants. By default the whole subtree is exported. */
   only: v.optional(v.pipe(v.array(Choice), v.minLength(1), v.maxLength(100_000))),
 });
 export const CompareWork = v.object({ kind: v.literal('compare'), a: TransferSide, b: TransferSide, ...taking });
-/** Import, copy, and "apply these to that side" (`only` names the chosen nodes, relative). */
+/**
+ * Specifies an import, a copy, or the application of selected differences. `only` holds the relative paths of the
+ * selected znodes.
+ */
 export const WriteWork = v.object({
   kind: v.literal('write'),
   from: TransferSide,
@@ -82,7 +93,7 @@ export const SetAclWork = v.object({
   /** Absolute paths that are left unchanged, each with its descendants. */
   excludePaths: v.optional(v.array(ZPath)),
 });
-/** An undo is a job, too: started by `history.undo`, listed with the others. */
+/** An undo also runs as a job. `history.undo` starts it, and it is listed with the other jobs. */
 const UndoWork = v.object({ kind: v.literal('undo'), ...target, operationId: v.string() });
 
 export const TransferWork = v.variant('kind', [ExportWork, CompareWork, WriteWork, MoveWork, DeleteWork, SetAclWork]);
@@ -102,12 +113,18 @@ export const TransferCounts = v.object({
 });
 
 export const TransferItem = v.object({
-  /** Relative to the job's root; empty for the root itself. */
+  /** The path relative to the job's root. Empty for the root itself. */
   path: v.string(),
-  /** In a comparison: create only b has it, remove only a has it, change both have it and differ. */
+  /**
+   * In a comparison, `create` means that only side b has the znode, `remove` that only side a has it, and `change` that
+   * the sides differ.
+   */
   action: TransferAction,
   differences: v.array(v.picklist(['data', 'acl', 'kind'])),
-  /** ephemeral, system, unreadable, vanished, exists, changed, aclMasked, aclNotSet, kindDiffers, hasChildren, tooBig, or a code of the server */
+  /**
+   * Why the znode was skipped or failed: ephemeral, system, unreadable, vanished, exists, changed, aclMasked,
+   * aclNotSet, kindDiffers, hasChildren, tooBig, or a server error code.
+   */
   reason: v.nullable(v.string()),
   message: v.nullable(v.string()),
   kind: v.picklist(['persistent', 'ephemeral', 'container', 'ttl']),
@@ -116,7 +133,10 @@ export const TransferItem = v.object({
 });
 export type TransferItem = v.InferOutput<typeof TransferItem>;
 
-/** running, paused, waiting (not reachable, tried again), done, stopped, cancelled; interrupted: found so when the app started. */
+/**
+ * The state of a job. `waiting` means that it is retrying an unreachable ensemble. `interrupted` means that it was
+ * found unfinished when the app started.
+ */
 export const TransferState = v.picklist([
   'running',
   'paused',
@@ -134,7 +154,10 @@ export const TransferJob = v.object({
   jobId: v.string(),
   work: AnyWork,
   dryRun: v.boolean(),
-  /** The ensembles by name, for when their connections are gone: of the side that is read, and of the one that is written. */
+  /**
+   * The names of the source and target connections. They are stored so that they can be shown after the connections
+   * close.
+   */
   fromName: v.nullable(v.string()),
   toName: v.nullable(v.string()),
   state: TransferState,
@@ -154,11 +177,14 @@ export const TransferJob = v.object({
   latencyMs: v.nullable(v.number()),
   sessionsLost: Count,
   at: v.nullable(v.string()),
-  /** Nodes that changed while they were read: the export or copy is not of one moment. */
+  /**
+   * The number of znodes that changed during the scan. If it is not zero, the export or copy is not a consistent
+   * snapshot.
+   */
   changed: Count,
   zxidBefore: v.nullable(Id64),
   zxidAfter: v.nullable(Id64),
-  /** What is to be known although nothing failed, each with its first node. */
+  /** Warnings about znodes that were transferred successfully, each with the first affected path. */
   cautions: v.optional(
     v.array(
       v.object({
@@ -173,15 +199,15 @@ export const TransferJob = v.object({
   warnings: v.optional(v.array(TransferWarning)),
   failure: v.nullable(FailureShape),
   resumable: v.boolean(),
-  /** The operation in History that undoes it, if it wrote anything. */
+  /** The History operation that can undo this job. Null if the job wrote nothing. */
   operationId: v.nullable(v.string()),
 });
 export type TransferJob = v.InferOutput<typeof TransferJob>;
 
-/** A node of one side of a difference. */
+/** A znode on one side of a comparison. */
 export const TransferNode = v.object({
   data: Data,
-  /** Null: not known. */
+  /** The znode's ACL, or null if it is unknown. */
   acl: v.nullable(v.array(AclShape)),
   aclMasked: v.boolean(),
   kind: v.picklist(['persistent', 'ephemeral', 'container', 'ttl']),
@@ -190,7 +216,7 @@ export const TransferNode = v.object({
 });
 export type TransferNode = v.InferOutput<typeof TransferNode>;
 
-/** What an export says of itself. */
+/** The metadata at the start of an export file. */
 export const ExportFileInfo = v.object({
   file: v.string(),
   bytes: Count,
@@ -203,15 +229,16 @@ export const ExportFileInfo = v.object({
 export type ExportFileInfo = v.InferOutput<typeof ExportFileInfo>;
 
 export const transferCommands = {
-  /** Starts an export, a comparison, or a dry run of anything: nothing is written to an ensemble. */
+  /** Starts a job that does not write to an ensemble: an export, a comparison, or a dry run of any job. */
   'jobs.read': command(
     'read',
     v.object({ work: TransferWork, dryRun: v.boolean(), nodesPerSecondMax: v.optional(v.nullable(v.number())) }),
     TransferJob,
   ),
   /**
-   * Starts a job that writes to the ensemble of `connectionId` (the work's own). A move's source must be writable, too.
-   * `previewId`: the dry run that was shown; where the server has changed since, the policy decides node by node.
+   * Starts a job that writes to an ensemble. `connectionId` must equal the one in `work`, and the source of a move must
+   * also be writable. `previewId` identifies the dry run that the user saw. The conflict policy applies to each znode
+   * that has changed since then.
    */
   'jobs.write': command(
     'write',
@@ -223,9 +250,12 @@ export const transferCommands = {
     }),
     TransferJob,
   ),
-  /** Running ones first, then by their start, newest first. */
+  /** Lists the jobs. Running jobs come first, and newer jobs come before older ones. */
   'jobs.list': command('read', v.object({}), v.array(TransferJob)),
-  /** A page of a job's report or preview, in the order of the tree; `actions` null for all. `cutAt`: the job had more items than so many, which are kept. */
+  /**
+   * Returns a page of a job's report or preview, in tree order. A null `actions` matches all items. If the job had too
+   * many items to store, `cutAt` is the number that were stored.
+   */
   'jobs.items': command(
     'read',
     v.object({
@@ -236,13 +266,16 @@ export const transferCommands = {
     }),
     v.object({ items: v.array(TransferItem), total: Count, cutAt: v.optional(Count) }),
   ),
-  /** Both sides of one node of a comparison, or of a preview (a: what is written, b: what stands there), read now. */
+  /**
+   * Reads the current state of one znode on both sides of a comparison. For a preview, `a` is the source and `b` is the
+   * target.
+   */
   'jobs.difference': command(
     'read',
     v.object({ jobId: v.string(), path: v.string() }),
     v.object({ a: v.nullable(TransferNode), b: v.nullable(TransferNode) }),
   ),
-  /** `resume`: a paused one goes on; a stopped, cancelled or interrupted one, too, with the connections named where they are not open. */
+  /** Pauses, resumes, cancels or removes a job. `resume` also continues a stopped, cancelled or interrupted job. */
   'jobs.control': command(
     'admin',
     v.object({ jobId: v.string(), action: v.picklist(['pause', 'resume', 'cancel', 'forget']) }),
@@ -253,21 +286,24 @@ export const transferCommands = {
     v.object({ jobId: v.string(), nodesPerSecondMax: v.nullable(v.number()) }),
     v.object({}),
   ),
-  /** A file that does not exist yet, in the folder for exports, named after the node. */
+  /** Suggests an unused file name in the exports folder, based on the znode's name. */
   'files.suggestName': command(
     'read',
     v.object({ connectionId: v.string(), path: ZPath }),
     v.object({ file: v.string() }),
   ),
-  /** The exports of the folder for exports, newest first; at most 200. */
+  /** Lists up to 200 files in the exports folder, newest first. */
   'files.list': command(
     'read',
     v.object({}),
     v.object({ folder: v.string(), files: v.array(v.object({ file: v.string(), bytes: Count, atMs: v.number() })) }),
   ),
-  /** Reads the beginning of an export. @throws UsageError BadExport, FileFailed */
+  /**
+   * Reads the header of an export file.
+   * @throws UsageError with code BadExport or FileFailed.
+   */
   'files.info': command('read', v.object({ file: v.string() }), ExportFileInfo),
-  /** The system's own dialog. `supported` false where the host has none (a browser): then a path is typed. */
+  /** Opens the system's file dialog. `supported` is false in a browser, where the user must type the path. */
   'files.choose': command(
     'admin',
     v.object({ mode: v.picklist(['open', 'folder', 'save']), suggested: v.nullable(v.string()) }),
@@ -287,13 +323,16 @@ export const transferEvents = {
 
 export type JobKind = Exclude<AnyTransferWork['kind'], 'write'> | 'import' | 'copy' | 'putBack';
 
-/** What a job is called, wherever it is shown. A write from an ensemble is a copy, from an export an import, from a data directory it puts back. */
+/**
+ * Returns the kind under which a job is displayed. A write job is a copy if it reads an ensemble, an import if it reads
+ * an export, and a restore (`putBack`) if it reads a data directory.
+ */
 export function kindOfWork(work: AnyTransferWork): JobKind {
   if (work.kind !== 'write') return work.kind;
   if (work.from.kind === 'live') return 'copy';
   return work.from.at === undefined ? 'import' : 'putBack';
 }
 
-/** How many nodes a job has created, changed or removed. One that was moved counts once. */
+/** Counts the znodes that a job has created, changed or removed. A moved znode counts once. */
 export const nodesWritten = ({ work, counts: { create, change, remove } }: TransferJob): number =>
   work.kind === 'move' ? Math.max(create + change, remove) : create + change + remove;

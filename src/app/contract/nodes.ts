@@ -1,4 +1,4 @@
-/** The tree and its nodes: listing, reading, writing, ACLs. */
+/** Defines the calls that list, read and write znodes and their ACLs. */
 
 import * as v from 'valibot';
 import { command } from './define.ts';
@@ -9,38 +9,44 @@ export { DeleteOutcome, DeletePreview } from './deletion.ts';
 
 const at = { connectionId: v.string(), path: ZPath };
 
-/** Names are the jute vector as the server sent it (count, then length and UTF-8 of each): one copy, no parsing here. */
+/**
+ * The children of a znode. `names` is the jute vector from the server (a count, then each name's length and UTF-8
+ * bytes), copied once and not parsed.
+ */
 export const Children = v.variant('kind', [
   v.object({ kind: v.literal('listed'), count: Count, names: Bytes, stat: StatShape, read: ReadInfo }),
-  /** More children than the caller would take unasked; nothing was listed. */
+  /** The znode has more children than `wideAbove`, so they were not listed. */
   v.object({ kind: v.literal('wide'), count: Count, stat: StatShape, read: ReadInfo }),
 ]);
 export type Children = v.InferOutput<typeof Children>;
 
-/** A row's stat, or why there is none (NoNode, NoAuth, ...). */
+/** The Stat of a row in the tree, or the error that prevented reading it, such as NoNode or NoAuth. */
 export const RowStat = v.object({
   stat: v.nullable(StatShape),
-  /** A locked node: its data or children cannot be read by this session. Null when that is not known. */
+  /** Whether this session is denied access to the znode's data or children. Null if unknown. */
   locked: v.nullable(v.boolean()),
   error: v.nullable(v.string()),
 });
 export type RowStat = v.InferOutput<typeof RowStat>;
 
-/** A node in a line of a list. */
+/** A znode's Stat and a one-line preview of its value, for a row in a list. */
 export const Brief = v.object({
   ...RowStat.entries,
   value: v.variant('kind', [
-    /** In one line, cut where it is too long for that. */
+    /** The value as a single line of text, truncated if necessary. */
     v.object({
       kind: v.literal('text'),
       text: v.string(),
-      /** The same with its secrets dotted out, where it has any. */
+      /** The same text with its secrets masked. Absent if it contains none. */
       masked: v.optional(v.string()),
     }),
-    /** none: null or empty; long: not read, its length says enough; denied: not to be read by this session. */
+    /**
+     * There is no text preview. The value is null or empty (`none`), binary, too large to read (`long`), or unreadable
+     * by this session (`denied`).
+     */
     v.object({ kind: v.picklist(['none', 'binary', 'long', 'denied']) }),
   ]),
-  /** What the value was found in, as in `base64 › gzip`. */
+  /** The encodings that were removed to get the text, such as `base64 › gzip`. */
   layers: v.optional(v.string()),
 });
 export type Brief = v.InferOutput<typeof Brief>;
@@ -50,18 +56,18 @@ export const NodeValue = v.object({
   data: Data,
   stat: StatShape,
   read: ReadInfo,
-  /** The source does not tell it: of the stat, only the sizes count. */
+  /** Set if the source does not store Stats. Only the size fields of `stat` are then valid. */
   noStat: v.optional(v.literal(true)),
-  /** The server had caught up with the leader when it was read. */
+  /** Set if the server had synced with the leader before the read. */
   newest: v.optional(v.literal(true)),
 });
 export type NodeValue = v.InferOutput<typeof NodeValue>;
 
 export const WriteOutcome = v.variant('kind', [
   v.object({ kind: v.literal('written'), stat: StatShape, read: ReadInfo }),
-  /** The version did not match: what stands there now. Nothing was written. */
+  /** Nothing was written because the version did not match. `current` is the znode's current state. */
   v.object({ kind: v.literal('conflict'), current: NodeValue }),
-  /** The node is gone. Nothing was written. */
+  /** Nothing was written because the znode no longer exists. */
   v.object({ kind: v.literal('gone') }),
 ]);
 export type WriteOutcome = v.InferOutput<typeof WriteOutcome>;
@@ -76,23 +82,26 @@ export const NODE_KINDS = [
   'ttlSequential',
 ] as const;
 
-/** What takes another name with a node. */
+/** Describes the subtree that a rename would move. */
 export const RenamePreview = v.object({
-  /** With the node itself. */
+  /** The number of znodes, including the renamed znode itself. */
   nodes: Count,
-  /** They belong to their sessions, and go. */
+  /** The number of ephemeral znodes. They belong to their sessions, so they cannot be moved to the new path. */
   ephemerals: Count,
-  /** It is ephemeral itself: it has its name for good. */
+  /** Whether the znode itself is ephemeral, in which case it cannot be renamed. */
   itself: v.boolean(),
-  /** This session cannot read them, and so not copy them. */
+  /** The number of znodes that this session cannot read, and therefore cannot copy. */
   unreadable: Count,
-  /** Small enough for one transaction; else it takes a job. */
+  /** Whether the rename fits in one transaction. Otherwise it needs a transfer job. */
   atOnce: v.boolean(),
 });
 export type RenamePreview = v.InferOutput<typeof RenamePreview>;
 
 export const RIGHTS = ['create', 'delete', 'read', 'write', 'admin'] as const;
-/** What this session may do, as far as its identities are known; null: cannot be told. */
+/**
+ * This session's permissions on a znode, derived from its known identities. Null means that a permission cannot be
+ * determined.
+ */
 export const Rights = v.object({
   read: v.nullable(v.boolean()),
   write: v.nullable(v.boolean()),
@@ -106,9 +115,12 @@ export const AclValue = v.object({
   acl: v.array(AclShape),
   stat: StatShape,
   rights: Rights,
-  /** This session's identities, `scheme:id`; null when the server cannot tell (before 3.7). */
+  /** This session's identities, as `scheme:id`. Null if the server cannot report them (before 3.7). */
   identities: v.nullable(v.array(v.string())),
-  /** Digest ids came back masked (no ADMIN): saving would destroy them, so it is refused. */
+  /**
+   * Whether the server masked the digest hashes because the session lacks ADMIN. Saving a masked ACL would destroy
+   * them, so it is rejected.
+   */
   masked: v.boolean(),
   read: ReadInfo,
 });
@@ -125,11 +137,11 @@ const ParentAcls = v.array(v.object({ path: ZPath, acl: v.array(AclShape) }));
 export const CreatePlan = v.object({
   /** The parent, or the nearest znode above it that exists. */
   ancestor: ZPath,
-  /** Null if the session may not read it. */
+  /** The ACL of `ancestor`, or null if the session may not read it. */
   ancestorAcl: v.nullable(v.array(AclShape)),
   /** The missing parents, topmost first. */
   missing: v.array(ZPath),
-  /** See `SessionIdentities` in model/acl-rights.ts. */
+  /** The identities of the session. `SessionIdentities` describes the fields. */
   identities: v.object({ own: v.array(AclShape.entries.id), reported: v.nullable(v.array(AclShape.entries.id)) }),
   /** The ACL of the deleted znode when it was last read. */
   lastKnown: v.nullable(v.object({ acl: v.array(AclShape), czxid: Id64, aversion: Version })),
@@ -138,37 +150,49 @@ export const CreatePlan = v.object({
 });
 export type CreatePlan = v.InferOutput<typeof CreatePlan>;
 
-/** Which node was shown. Its versions do not tell it from one that was made in its place, or from another ensemble's. */
+/**
+ * Identifies the znode that the user saw. A version alone cannot distinguish it from a recreated znode or from one on
+ * another ensemble.
+ */
 const Shown = v.optional(v.object({ czxid: Id64, ctime: Id64 }));
 
 export const nodeCommands = {
-  /** One getChildren2, or one exists when the node is wider than `wideAbove`. `watch` leaves a child watch with it. */
+  /**
+   * Lists the children with one getChildren2, or sends only an exists if there are more than `wideAbove`. `watch` also
+   * sets a child watch.
+   */
   'tree.children': command('read', v.object({ ...at, wideAbove: v.nullable(Count), watch: v.boolean() }), Children),
-  /** Nodes at and below a path, by one request; null where the source cannot count them. */
+  /** Counts the znodes at and below a path with one request. The count is null if the source does not support this. */
   'tree.countNodes': command(
     'read',
     v.object({ connectionId: v.string(), path: ZPath }),
     v.object({ nodes: v.nullable(Count) }),
   ),
-  /** Stats of the rows on screen, pipelined, in the order asked; cancellable. At most 500 at once. */
+  /**
+   * Reads the Stats of up to 500 visible rows with pipelined requests, and returns them in request order. The call can
+   * be cancelled.
+   */
   'tree.stats': command(
     'read',
     v.object({ connectionId: v.string(), paths: v.pipe(v.array(ZPath), v.maxLength(500)) }),
     v.array(RowStat),
   ),
-  /** The same with the values, where they are short. At most 100 at once. */
+  /** Reads the Stats and short values of up to 100 znodes. */
   'node.briefs': command(
     'read',
     v.object({ connectionId: v.string(), paths: v.pipe(v.array(ZPath), v.maxLength(100)) }),
     v.array(Brief),
   ),
   /**
-   * Data and Stat. `watch` leaves a data watch with it. An ordinary read is answered by the connected server with what
-   * it has; before the `newest` one it catches up with the leader (sync), which a server without a quorum cannot.
+   * Reads the data and Stat. `watch` also sets a data watch. A normal read may be stale. With `newest`, the server
+   * first syncs with the leader, which requires a quorum.
    */
   'node.read': command('read', v.object({ ...at, watch: v.boolean(), newest: v.optional(v.boolean()) }), NodeValue),
   'node.stat': command('read', v.object(at), v.nullable(v.object({ stat: StatShape, read: ReadInfo }))),
-  /** `version`: the one that was shown. -1 (any) is refused: an overwrite sends the version of the conflict. */
+  /**
+   * Writes the data if `version` matches. Version -1 (any) is rejected: to overwrite after a conflict, pass the version
+   * from the conflict.
+   */
   'node.write': command(
     'write',
     v.object({ ...at, data: Data, version: v.pipe(Version, v.minValue(0)), shown: Shown }),
@@ -207,9 +231,12 @@ export const nodeCommands = {
     CreatePlan,
   ),
   ...deletionCommands,
-  /** Looks at the subtree, as far as one transaction could hold it. */
+  /** Scans the subtree for a rename, up to the size that one transaction can hold. */
   'node.renamePreview': command('read', v.object(at), RenamePreview),
-  /** Copies and deletes in one transaction; `to`: the whole new path, below the same parent. */
+  /**
+   * Renames a subtree by copying and deleting it in one transaction. `to` is the full new path, which must have the
+   * same parent.
+   */
   'node.rename': command('write', v.object({ ...at, to: ZPath }), v.object({ nodes: Count })),
   'acl.read': command('read', v.object(at), AclValue),
   'acl.write': command(
@@ -217,7 +244,7 @@ export const nodeCommands = {
     v.object({ ...at, acl: v.pipe(v.array(AclShape), v.minLength(1)), aversion: Version, shown: Shown }),
     AclOutcome,
   ),
-  /** `user:base64(sha1(user:password))` for a digest entry. */
+  /** Computes the ID of a digest ACL entry: `user:base64(sha1(user:password))`. */
   'acl.digest': command('read', v.object({ user: v.string(), password: v.string() }), v.object({ id: v.string() })),
 };
 

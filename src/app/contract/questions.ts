@@ -1,30 +1,35 @@
-/** What the way to a server asks a person while it is opened: passwords, codes, whether a host is the right one. */
+/**
+ * Defines the prompts that a route such as an SSH tunnel shows while it connects: passwords, one-time codes and host
+ * key confirmations.
+ */
 
 import * as v from 'valibot';
 import { command } from './define.ts';
 
 /**
- * - hostKey: whether an unknown host is the right one; confirm: some other yes or no
- * - notice: nothing to type (touch the security key): it goes away by itself
- * - code: whatever else is asked, mostly a one-time code
+ * The kinds of prompt.
+ * - `hostKey`: asks whether to trust an unknown host key.
+ * - `confirm`: any other yes-or-no question.
+ * - `notice`: needs no input and closes automatically, such as "touch the security key".
+ * - `code`: any other input, usually a one-time code.
  */
 export const QUESTION_KINDS = ['password', 'passphrase', 'pin', 'code', 'hostKey', 'confirm', 'notice'] as const;
 
 export const Question = v.object({
   id: v.string(),
-  /** The name of the connection that it is for. */
+  /** The name of the connection that is being opened. */
   connection: v.string(),
   kind: v.picklist(QUESTION_KINDS),
-  /** Where the connection goes through, as the person wrote it. */
+  /** The tunnel's destination, as the user entered it. */
   through: v.string(),
-  /** What it is about: `user@host`, the file of a key, the host whose key it is. */
+  /** The subject of the prompt: `user@host`, a key file, or the host whose key must be confirmed. */
   about: v.nullable(v.string()),
-  /** The words of the program that asks. */
+  /** The prompt text, exactly as the external program printed it. */
   text: v.string(),
   fingerprint: v.nullable(v.object({ keyType: v.string(), value: v.string() })),
-  /** The last answer to it, given or kept, was not taken. */
+  /** Whether the previous answer, entered or stored, was rejected. */
   refused: v.boolean(),
-  /** Whether the answer is one that can be kept. */
+  /** Whether the answer may be stored for later use. */
   canKeep: v.boolean(),
 });
 export type Question = v.InferOutput<typeof Question>;
@@ -33,9 +38,12 @@ const QuestionRef = v.object({ id: v.string() });
 
 export const questionCommands = {
   'questions.list': command('read', v.object({}), v.array(Question)),
-  /** Asks to be the view that shows it. False: another one does, or it is over. */
+  /** Claims a prompt for the calling UI. Returns false if another UI is showing it or it is no longer pending. */
   'questions.take': command('admin', QuestionRef, v.boolean()),
-  /** @property answer null: the person gives up, and with it the attempt. One that is over is ignored. */
+  /**
+   * Answers a prompt. A null answer cancels the connection attempt. The call is ignored if the prompt is no longer
+   * pending.
+   */
   'questions.answer': command(
     'admin',
     v.object({ id: v.string(), answer: v.nullable(v.string()), keep: v.boolean() }),
@@ -44,6 +52,8 @@ export const questionCommands = {
 };
 
 export const questionEvents = {
-  /** All that wait; told when one comes or ends, and when the view that showed one has gone. */
+  /**
+   * Lists the pending prompts. Emitted when a prompt starts or ends, and when the UI that was showing one disconnects.
+   */
   'questions.changed': v.array(Question),
 };

@@ -1,4 +1,4 @@
-/** What messages of failures say, as keys that the view has a text for: `reason.<word>`. */
+/** Lists the translatable failure messages. The UI has a message `reason.<name>` for each. */
 
 import type { Reason } from '../../core/model/errors.ts';
 
@@ -11,7 +11,7 @@ export interface ReasonsByOwner {
 
 export type ReasonName = ReasonsByOwner[keyof ReasonsByOwner];
 
-/** @param params what fills the text in */
+/** @param params The values for the message's placeholders. */
 export function reason(name: ReasonName, params: Reason['params']): Reason {
   return { key: `reason.${name}`, params };
 }

@@ -6,14 +6,17 @@ import { Count } from './shapes.ts';
 export const WalkCounts = v.object({
   nodes: Count,
   found: Count,
-  /** Values that had to be read. */
+  /** The number of values that were read. */
   values: Count,
-  /** Nodes that may not be read, and so hide an answer or children; and the first of them. */
+  /** The number of unreadable znodes, which may hide matches or children. `unreadablePaths` lists the first few. */
   unreadable: Count,
   unreadablePaths: v.array(v.string()),
-  /** Packed values that are damaged or too large to be searched inside, and the first of them. */
+  /** The number of compressed values that were too large or too corrupt to search, and the path of the first one. */
   unopened: v.optional(v.object({ count: Count, path: v.string() })),
-  /** Ephemeral znodes that were skipped because their owner's address is unknown, and the first of them. */
+  /**
+   * The number of ephemeral znodes that were skipped because their owner's address is unknown, and the path of the
+   * first one.
+   */
   ownerUnknown: v.optional(v.object({ count: Count, path: v.string() })),
 });
 export type WalkCounts = v.InferOutput<typeof WalkCounts>;

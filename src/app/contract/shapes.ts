@@ -1,14 +1,17 @@
-/** Values that many commands and events carry, each with its run-time schema. */
+/** Defines the schemas of the values that many commands and events share. */
 
 import * as v from 'valibot';
 import { createPathProblem, pathProblem } from '../../core/model/zpath.ts';
 
-/** A 64-bit id: bigint in memory, on the IPC and in the WebSocket's MessagePack alike. */
+/**
+ * A 64-bit value such as a zxid or session ID. It remains a bigint over both Electron IPC and the WebSocket's
+ * MessagePack.
+ */
 export const Id64 = v.bigint();
 
 export const Bytes = v.instance(Uint8Array);
 
-/** Data of a node: null is not the same as empty. */
+/** A znode's data. ZooKeeper distinguishes null data from empty data. */
 export const Data = v.nullable(Bytes);
 
 export const ZPath = v.pipe(
@@ -16,7 +19,10 @@ export const ZPath = v.pipe(
   v.check((path) => pathProblem(path) === null, 'not a valid path'),
 );
 
-/** A path to be created: a sequential one may end with a slash, since its number comes behind it. */
+/**
+ * The path of a znode to create. A sequential znode's path may end in a slash, because the server appends the sequence
+ * number.
+ */
 export const CreatePath = v.pipe(
   v.string(),
   v.check((path) => pathProblem(path) === null || createPathProblem(path, true) === null, 'not a valid path'),
@@ -44,19 +50,19 @@ export const AclShape = v.object({
   id: v.object({ scheme: v.string(), id: v.string() }),
 });
 
-/** Where and when a value was read. */
+/** The server, zxid and time at which a value was read. */
 export const ReadInfo = v.object({
   server: v.string(),
   zxid: Id64,
-  /** Wall clock, ms. */
+  /** The time of the read, in Unix ms. */
   atMs: v.number(),
 });
 export type ReadInfo = v.InferOutput<typeof ReadInfo>;
 
-/** Names one open connection. */
+/** Identifies an open connection. */
 export const ConnectionRef = v.object({ connectionId: v.string() });
 
-/** The layer that failed, from the outside in. */
+/** The layer in which a failure occurred. The layers are listed in the order in which a request passes through them. */
 export const FailureLayer = v.picklist([
   'tunnel',
   'kubernetes',
@@ -72,19 +78,25 @@ export const FailureLayer = v.picklist([
 ]);
 export type FailureLayer = v.InferOutput<typeof FailureLayer>;
 
-/** An error as it crosses to the view: whole. */
+/** An error, serialized with all its details for the UI. */
 export const FailureShape = v.object({
-  /** answer, usage, weather, cancelled (model/errors.ts); denied: refused by the dispatcher; bug: ours. */
+  /**
+   * The category: a server error (`answer`), a usage error, a transient error (`weather`), a cancellation, a call that
+   * the dispatcher rejected (`denied`), or a bug in Zooscope.
+   */
   kind: v.picklist(['answer', 'usage', 'weather', 'cancelled', 'denied', 'bug']),
-  /** NoNode, BadVersion, ConnectionLoss, ReadOnlyConnection, InvalidParams, ... */
+  /** The error code, such as NoNode, BadVersion, ConnectionLoss, ReadOnlyConnection or InvalidParams. */
   code: v.string(),
   message: v.string(),
   layer: FailureLayer,
-  /** What to try: a key of the view's messages (`hint.<word>`), or null. */
+  /** The key of a UI message (`hint.<name>`) that suggests what to try next, or null. */
   hint: v.nullable(v.string()),
   path: v.nullable(v.string()),
   retrySafe: v.boolean(),
-  /** What the message says: a key of the view's messages (`reason.<word>`) and what fills it in. Most have none. */
+  /**
+   * The translatable form of `message`: the key of a UI message (`reason.<name>`) and its parameters. Most failures
+   * have none.
+   */
   reason: v.optional(v.object({ key: v.string(), params: v.record(v.string(), v.union([v.string(), v.number()])) })),
 });
 export type Failure = v.InferOutput<typeof FailureShape>;

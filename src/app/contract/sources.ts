@@ -1,20 +1,20 @@
 /**
- * Sources: whatever has nodes in it. A live ensemble can do all that is asked of one; what stands still (an export) says
- * what it cannot do, and that is not offered then.
+ * Describes the sources of znodes: live ensembles and files. An ensemble supports every operation. A file declares its
+ * capabilities, and the UI hides the operations that it lacks.
  */
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
 import { Count, Id64 } from './shapes.ts';
 
-/** What can be done with a source besides listing and reading its nodes. */
+/** The operations that a source supports in addition to listing and reading znodes. */
 export const SourceAbilities = v.object({
   write: v.boolean(),
-  /** Changes are told as they come. */
+  /** Whether the source reports changes through watches. */
   watch: v.boolean(),
-  /** It has the nodes' ACLs. */
+  /** Whether the source contains ACLs. */
   acls: v.boolean(),
-  /** Servers stand behind it: their roles, sessions and figures can be asked for. */
+  /** Whether the source has servers that can be queried for their roles, sessions and metrics. */
   servers: v.boolean(),
 });
 export type SourceAbilities = v.InferOutput<typeof SourceAbilities>;
@@ -22,21 +22,22 @@ export type SourceAbilities = v.InferOutput<typeof SourceAbilities>;
 export const ENSEMBLE_ABILITIES: SourceAbilities = { write: true, watch: true, acls: true, servers: true };
 
 /**
- * How well a tree is known. about: a snapshot has parts of later changes, or the digest does not fit; partial: no snapshot
- * leads there, so it has only nodes that the logs name.
+ * How accurately a tree was reconstructed from a data directory.
+ * - `about`: the snapshot contains parts of later transactions, or the digest does not match.
+ * - `partial`: no snapshot precedes this point, so the tree has only the znodes that the logs mention.
  */
 export const Precision = v.picklist(['exact', 'about', 'partial']);
 export type Precision = v.InferOutput<typeof Precision>;
 
-/** An export or a data directory on the machine where the app runs, as it was when it was opened. */
+/** Describes an export or a data directory on the backend machine, as it was when it was opened. */
 export const StillSource = v.object({
   kind: v.literal('file'),
   can: SourceAbilities,
-  /** Absolute. */
+  /** The absolute path of the file or directory. */
   file: v.string(),
   bytes: Count,
   format: v.picklist(['zooscope', 'zk_shell', 'zkui', 'zoonavigator', 'dataDir']),
-  /** Of a data directory; `nodes`, `atMs` and `zxid` are then those of the moment that is shown. */
+  /** Present for a data directory. `nodes`, `atMs` and `zxid` then describe the selected point in time. */
   dataDir: v.optional(
     v.object({
       snapshots: Count,
@@ -53,12 +54,15 @@ export const StillSource = v.object({
           confidence: v.picklist(CONFIDENCE_LEVELS),
         }),
       ),
-      /** The name of the first of them that went into the tree that is shown. */
+      /** The name of the first suspect log that contributed to the displayed tree. */
       suspectSource: v.nullable(v.string()),
     }),
   ),
   nodes: Count,
-  /** The ensemble that it was made from, and the path there; null where the file does not tell. */
+  /**
+   * The ensemble from which the file was exported, and in `root` the exported path. Each is null if the file does not
+   * record it.
+   */
   from: v.nullable(v.string()),
   root: v.nullable(v.string()),
   atMs: v.nullable(v.number()),

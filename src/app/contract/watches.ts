@@ -1,4 +1,4 @@
-/** Watches that a person set, and the live feed of everything that happened on a connection. */
+/** Defines the calls for the user's watches, and for a connection's live event feed and request log. */
 
 import * as v from 'valibot';
 import { command } from './define.ts';
@@ -11,49 +11,54 @@ export const WatchInfo = v.object({
   connectionId: v.string(),
   path: ZPath,
   kind: v.picklist(WATCH_KINDS),
-  /** One-shot watches end with their event. */
+  /** Whether the watch ends after its first event. */
   oneShot: v.boolean(),
   setAtMs: v.number(),
   events: Count,
-  /** Set when it is over and only listed still: its session expired, or it had its one event. */
+  /**
+   * Why the watch has ended, although it is still listed: its session expired, or it was a one-shot watch and fired.
+   */
   ended: v.optional(v.nullable(v.picklist(['expired', 'fired']))),
   endedAtMs: v.optional(v.nullable(v.number())),
   /**
-   * This session may not read the node. Servers since 3.8.4 and 3.9.2 then tell it nothing of the node; a recursive
-   * watch still hears of what it may read below.
+   * Whether this session lacks READ permission on the znode. Servers since 3.8.4 and 3.9.2 then send no events for it,
+   * but a recursive watch still reports readable descendants.
    */
   unread: v.optional(v.boolean()),
 });
 export type WatchInfo = v.InferOutput<typeof WatchInfo>;
 
 /**
- * One line of the feed. `seq` counts up without gaps for a connection; `gap` says that events may have been
- * missed (the connection was lost: what one-shot and persistent watches saw meanwhile is not known).
+ * An entry in the event feed. `seq` is consecutive within a connection. A `gap` entry means that the connection was
+ * lost, so watch events may have been missed.
  */
 export const FeedEntry = v.object({
   connectionId: v.string(),
   seq: Count,
   atMs: v.number(),
   kind: v.picklist(['watch', 'session', 'gap', 'write']),
-  /** NodeCreated, NodeDeleted, NodeDataChanged, NodeChildrenChanged; connected, connecting, expired, ...; setData, create, ... */
+  /**
+   * The event type (such as NodeCreated), the session state (such as connected), or the write operation (such as
+   * setData).
+   */
   type: v.string(),
   path: v.nullable(v.string()),
   zxid: v.nullable(Id64),
   server: v.nullable(v.string()),
   detail: v.nullable(v.string()),
-  /** The watch that fired; null for what the app watches by itself (open rows and tabs). */
+  /** The user's watch that fired. Null for the watches that the app sets on expanded rows and open tabs. */
   watchId: v.nullable(v.string()),
-  /** Its kind; one that fires once is gone with the event. */
+  /** The kind of the watch. It is recorded here because a one-shot watch no longer exists after its event. */
   watchKind: v.optional(v.picklist(WATCH_KINDS)),
-  /** For a data change of a watched node, where both were read; at most 4 kB each. */
+  /** The old and new data of a watched znode that changed, if both were read. Each is at most 4 kB. */
   before: v.optional(Data),
   after: v.optional(Data),
-  /** For a write: the line that does the same in the console. */
+  /** The console command that is equivalent to this write. */
   command: v.optional(v.string()),
 });
 export type FeedEntry = v.InferOutput<typeof FeedEntry>;
 
-/** The newest entries that are kept for each connection. */
+/** The number of most recent feed entries that are retained for each connection. */
 export const FEED_ENTRIES_MAX = 5_000;
 
 export const RequestEntry = v.object({
@@ -65,7 +70,7 @@ export const RequestEntry = v.object({
   bytesOut: Count,
   bytesIn: Count,
   latencyMs: v.nullable(v.number()),
-  /** Ok, or the error's name. */
+  /** `Ok`, or the name of the error. */
   result: v.string(),
   zxid: v.nullable(Id64),
   server: v.nullable(v.string()),
@@ -90,12 +95,12 @@ export const watchCommands = {
   ),
 };
 
-/** Entries come in batches, at most a few a second, so that a storm of events cannot drown the view. */
+/** Entries are emitted in batches, at most a few times per second, so that a burst of events cannot overload the UI. */
 export const watchEvents = {
   'feed.entries': v.array(FeedEntry),
   'requests.entries': v.array(RequestEntry),
   'watches.changed': v.object({ connectionId: v.string(), watches: v.array(WatchInfo) }),
-  /** Something on screen changed: re-read it. Sent for the watches that reading with `watch` left. */
+  /** Tells the UI to read a znode again. Emitted when a watch fires that was set by a read call with `watch`. */
   'tree.stale': v.object({
     connectionId: v.string(),
     path: ZPath,

@@ -1,42 +1,42 @@
-/**
- * What a host with a window of its own (the desktop) and the page in it have to tell each other. In a browser nobody
- * tells anything here.
- */
+/** Defines the calls between the desktop host's window and its renderer. They are not used in a browser. */
 
 import * as v from 'valibot';
 import { command } from './define.ts';
 import { Bytes, Count } from './shapes.ts';
 
-/** Something that reached the app from outside of its page. The page shows it, and does nothing by itself. */
+/**
+ * A request to show something that came from outside the renderer, such as a URL or a file. The renderer displays it
+ * but takes no action without the user.
+ */
 export const Arrival = v.variant('kind', [
-  /** A link `zk://host:port/path`: fills in a new connection. */
+  /** A `zk://host:port/path` link, which fills in the dialog for a new connection. */
   v.object({ kind: v.literal('link'), link: v.string() }),
-  /** An export that was opened with the app, or dropped on its window: opened to look into. */
+  /** An export file that was opened with the app or dropped on its window. It is opened for browsing. */
   v.object({ kind: v.literal('file'), file: v.string() }),
-  /** A notification about this job was clicked. */
+  /** The user clicked a desktop notification about this job. */
   v.object({ kind: v.literal('job'), jobId: v.string() }),
-  /** The page before this one crashed, with so many edits that were not saved. */
+  /** The previous renderer crashed. `edits` is the number of unsaved edits that it had. */
   v.object({ kind: v.literal('crash'), edits: Count }),
 ]);
 export type Arrival = v.InferOutput<typeof Arrival>;
 
-/** `asking`: a person is being asked, and the answer follows. */
+/** The renderer's response to `window.closing`. `asking` means that it is prompting the user and will respond again. */
 export const LeaveAnswer = v.picklist(['asking', 'stay', 'leave']);
 export type LeaveAnswer = v.InferOutput<typeof LeaveAnswer>;
 
-/** A command as the system's menu shows it. */
+/** A UI command as it appears in the native menu. */
 export const MenuEntry = v.object({
   command: v.string(),
   label: v.string(),
-  /** As in the page's table of commands, e.g. `Mod+Shift+P`. */
+  /** The keyboard shortcut, in the notation of the UI's command table, such as `Mod+Shift+P`. */
   keys: v.nullable(v.string()),
   enabled: v.boolean(),
-  /** One of several, of which one holds; null: something to be done. */
+  /** Whether this radio item is selected. Null for a normal menu item. */
   chosen: v.nullable(v.boolean()),
 });
 export type MenuEntry = v.InferOutput<typeof MenuEntry>;
 
-/** A menu of the page's commands; a line stands between groups. */
+/** A native menu of UI commands. Separators are drawn between the groups. */
 export const PageMenu = v.object({
   name: v.picklist(['file', 'node', 'view', 'go', 'help']),
   label: v.string(),
@@ -49,15 +49,18 @@ export const PathRequest = v.object({ kind: v.picklist(['file', 'folder']), titl
 export type PathRequest = v.InferOutput<typeof PathRequest>;
 
 export const windowCommands = {
-  /** Takes what arrived, oldest first: each is given once. */
+  /** Returns the pending open requests, oldest first, and removes them from the queue. */
   'window.arrivals': command('admin', v.object({}), v.array(Arrival)),
   /** Restores and focuses the desktop app's window. Other hosts ignore it. */
   'window.activate': command('read', v.object({}), v.object({})),
-  /** Answers `window.closing`. */
+  /** Responds to `window.closing`. */
   'window.leave': command('admin', v.object({ answer: LeaveAnswer }), v.object({})),
-  /** Shows the app's log file among the system's files. `shown` false: this host has none. */
+  /** Reveals the app's log file in the system's file manager. `shown` is false if this host has no log file. */
   'window.showLogs': command('read', v.object({}), v.object({ shown: v.boolean() })),
-  /** What somebody who helps has to know of this app and machine, without secrets; null: this host does not know. */
+  /**
+   * Returns details of the app and the machine for a support request, without secrets. `text` is null if this host does
+   * not provide them.
+   */
   'window.details': command('read', v.object({}), v.object({ text: v.nullable(v.string()) })),
   /** Shows the system's open dialog. `path` is null if the user cancels or the host has no dialogs. */
   'window.choosePath': command('admin', PathRequest, v.object({ path: v.nullable(v.string()) })),
@@ -69,17 +72,20 @@ export const windowCommands = {
     v.object({ page: v.pipe(v.string(), v.regex(/^[\w-]+$/)) }),
     v.object({ markdown: v.nullable(v.string()) }),
   ),
-  /** How many edits are not saved, whenever it changes: for when the page can no longer be asked. */
+  /**
+   * Reports the number of unsaved edits whenever it changes, so that the host knows it even if the renderer crashes or
+   * hangs.
+   */
   'window.unsaved': command('admin', v.object({ edits: Count }), v.object({})),
-  /** What the system's menus are to offer from now on, in the page's language. */
+  /** Replaces the native menus. The labels are already translated. */
   'window.menus': command('admin', v.object({ menus: v.array(PageMenu) }), v.object({})),
 };
 
 export const windowEvents = {
-  /** There is something to be taken with `window.arrivals`. */
+  /** Signals that `window.arrivals` has new open requests. */
   'window.arrived': v.object({}),
-  /** Somebody closes the window: it stays until the page answers with `window.leave`. */
+  /** Signals that the user is closing the window. The window stays open until the renderer calls `window.leave`. */
   'window.closing': v.object({}),
-  /** A command was chosen in a menu of the system. */
+  /** Signals that the user selected a command in a native menu. */
   'window.chosen': v.object({ command: v.string() }),
 };

@@ -1,7 +1,7 @@
 /**
- * What crosses between the view and the host, whatever carries it: two functions each way, called by birpc.
- * A call is named by the caller so that it can be cancelled. Failures travel as values, never as exceptions,
- * since a JavaScript Error does not survive any of the carriers whole.
+ * Defines the birpc interface between the UI and the backend, which is the same over every transport. The caller gives
+ * each call an ID so that it can cancel the call. Failures are returned as values, because no transport preserves all
+ * fields of a JavaScript Error.
  */
 
 import type { Failure } from './shapes.ts';
@@ -9,72 +9,92 @@ import type { Failure } from './shapes.ts';
 export type CallOutcome =
   { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly failure: Failure };
 
-/** Served by the host. */
+/** The functions that the backend exposes to the UI. */
 export interface HostFunctions {
   call(callId: string, command: string, params: unknown): Promise<CallOutcome>;
-  /** Cancels a running call; one that has ended, or never was, is ignored. */
+  /** Cancels a running call. An unknown or finished call is ignored. */
   cancel(callId: string): void;
 }
 
-/** Served by the view. */
+/** The functions that the UI exposes to the backend. */
 export interface ViewFunctions {
   event(name: string, payload: unknown): void;
 }
 
-/** Where the web host takes WebSocket connections. */
+/** The URL path at which the web host accepts WebSocket connections. */
 export const SOCKET_PATH = '/socket';
 
-/** Where the web host says whether a page may still talk to it: 204, or 401 when it does not know the page's key. */
+/** The URL path at which a page checks its access key. The web host responds with 204, or 401 if the key is unknown. */
 export const SESSION_PATH = '/session';
 
-/** Where a page that was just let in changes the code of its address (ENTRY_HASH) for its key, once. */
+/** The URL path at which a newly admitted page exchanges the one-time code in its URL fragment for an access key. */
 export const KEY_PATH = '/key';
 
 /**
- * Where a page exchanges files with the web host's folder for exports. `POST ?name=` with a body brings one, and the answer
- * is where it lies; `POST ?take=` gives a code for one that lies there, with which `GET ?code=` is answered once. What cannot
- * be done is said in plain text with status 409.
+ * The URL path for transferring files to and from the web host's exports folder.
+ * - `POST ?name=` uploads the body and returns the file's path.
+ * - `POST ?take=` returns a one-time download code for a file.
+ * - `GET ?code=` downloads that file.
+ *
+ * Errors are returned as plain text with status 409.
  */
 export const FILES_PATH = '/files';
 
-/** What the address of a page that was just let in begins with behind its `#`; the code follows. Never sent by browsers. */
+/**
+ * The prefix of the URL fragment that carries a page's one-time entry code. Browsers never send the fragment to a
+ * server.
+ */
 export const ENTRY_HASH = '#entry=';
 
-/** The header value by which a page proves its key, or its code, in an HTTP request. */
+/** Formats the Authorization header with which a page sends its access key or entry code. */
 export const bearer = (secret: string): string => `Bearer ${secret}`;
 
-/** What the WebSocket speaks. Offered first, and the only one that the host ever answers with. */
+/** The WebSocket subprotocol. The page offers it first, and the host never selects another one. */
 const SOCKET_PROTOCOL = 'zooscope';
 const KEY_PROTOCOL = 'zooscope.key.';
 
 /**
- * The subprotocols that a page offers with its WebSocket: a browser lets a page say nothing else in the handshake, and
- * an address would stand in logs.
+ * Builds the subprotocols that a page offers, one of which carries its access key. Browsers allow no custom headers in
+ * a WebSocket handshake, and a key in the URL could appear in logs.
  */
 export const socketProtocols = (key: string): string[] => [SOCKET_PROTOCOL, `${KEY_PROTOCOL}${key}`];
 
-/** The key among the offered subprotocols; null unless they are as `socketProtocols` makes them. @param header as received */
+/**
+ * Extracts the access key from the offered subprotocols. Returns null unless they have the form that
+ * `buildWebSocketProtocols` produces.
+ *
+ * @param header The Sec-WebSocket-Protocol header.
+ */
 export function keyOfProtocols(header: string): string | null {
   const [speaks, key, ...others] = header.split(',').map((name) => name.trim());
   if (speaks !== SOCKET_PROTOCOL || key === undefined || others.length > 0) return null;
   return key.startsWith(KEY_PROTOCOL) ? key.slice(KEY_PROTOCOL.length) : null;
 }
 
-/** Longest message that a view may send to a host, bytes. A longer one ends the view's connection. */
+/** The maximum size of a message from the UI, in bytes. A larger message closes the UI's connection. */
 export const VIEW_FRAME_BYTES_MAX = 64 * 1024 * 1024;
 
-/** Under this name Electron's preload shows its bridge to the page. */
+/** The global name under which Electron's preload script exposes its bridge to the renderer. */
 export const BRIDGE_NAME = 'zooscope';
 
-/** What Electron's preload gives to the page: frames in, frames out, and the places of files that a person dropped. */
+/**
+ * The API that Electron's preload script exposes to the renderer. It sends and receives frames, and resolves the paths
+ * of dropped files.
+ */
 export interface ViewBridge {
-  /** Asks the host to serve this page, from the beginning; what an earlier `open` started is over. */
+  /** Starts a new connection to the backend for this page, and ends any connection from an earlier `open`. */
   open(): void;
   send(frame: unknown): void;
-  /** @returns stops listening */
+  /** @returns A function that removes the listener. */
   onFrame(listener: (frame: unknown) => void): () => void;
-  /** Called when the host stopped serving this page. @returns stops listening */
+  /**
+   * Registers a listener that is called when the backend closes this page's connection.
+   * @returns A function that removes the listener.
+   */
   onClose(listener: (reason: string) => void): () => void;
-  /** Where a file lies that a person dropped on the page (a `File`); empty for one that was made by a script. */
+  /**
+   * Returns the file system path of a `File` that the user dropped on the page. Empty for a `File` that a script
+   * created.
+   */
   pathOf(file: unknown): string;
 }

@@ -1,4 +1,4 @@
-/** The English name of each server state, for the window and the terminal. */
+/** The English name of each server state, for the UI and the CLI. */
 
 import type { ServerState } from './cluster/ensemble-status.ts';
 

@@ -1,4 +1,4 @@
-/** Where the app's own files are: the checkout, or the packaged app. */
+/** Locates the app's own files, either in a source checkout or in the packaged app. */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -7,23 +7,23 @@ import { invariant } from '../../core/base/invariant.ts';
 export interface AppFiles {
   readonly root: string;
   readonly version: string;
-  /** The built view. */
+  /** The directory of the built renderer. */
   readonly view: string;
   readonly preload: string;
-  /** The entry of a server process. */
+  /** The entry script of the embedded ZooKeeper server. */
   readonly serverEntry: string;
-  /** The `zooscope` command. */
+  /** The entry script of the `zooscope` command. */
   readonly cliEntry: string;
-  /** The entry of the desktop app. */
+  /** The entry script of the desktop app. */
   readonly desktopEntry: string;
   readonly resources: string;
 }
 
 /**
- * Finds them from any file of the app: the nearest package.json above it is the root. Built files lie at different
- * depths (out/main, out/main/chunks), sources at others.
+ * Locates the app's files by searching upwards for the nearest package.json. A fixed relative path would not work,
+ * because sources and built files (out/main, out/main/chunks) are at different depths.
  *
- * @param from import.meta.dirname of the caller
+ * @param from The caller's `import.meta.dirname`.
  */
 export function appFiles(from: string): AppFiles {
   let root = from;

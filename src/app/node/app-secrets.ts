@@ -1,4 +1,4 @@
-/** The stored secrets, the same for the desktop, the browser host and the command line. */
+/** Opens the store of saved secrets that the desktop app, the web host and the CLI share. */
 
 import { join } from 'node:path';
 import type { Logger } from '../../core/base/logger.ts';
@@ -9,19 +9,19 @@ import { firstLineOf } from './password-file.ts';
 export interface AppSecretsOptions {
   readonly dataDirectory: string;
   readonly logger: Logger;
-  /** Taken where the system's keychain cannot be reached. */
+  /** A fallback keychain, used if the system keychain is unavailable. */
   readonly otherKeychain?: Keychain;
   readonly former?: FormerSecrets;
 }
 
 /**
- * The environment decides, too: ZOOSCOPE_PASSPHRASE, or ZOOSCOPE_PASSPHRASE_FILE with its first line; and
- * ZOOSCOPE_KEYCHAIN=no, which leaves the system's keychain alone.
+ * Opens the secret store. Its passphrase can come from ZOOSCOPE_PASSPHRASE, or from the first line of the file named by
+ * ZOOSCOPE_PASSPHRASE_FILE. ZOOSCOPE_KEYCHAIN=no disables the system keychain.
  */
 export function openAppSecrets({ dataDirectory, logger, otherKeychain, former }: AppSecretsOptions): Vault {
   const { env, platform } = process;
   const { ZOOSCOPE_PASSPHRASE: passphrase = '', ZOOSCOPE_PASSPHRASE_FILE: file = '' } = env;
-  // What is started from here needs no passphrase.
+  // Child processes must not inherit the passphrase.
   delete env['ZOOSCOPE_PASSPHRASE'];
   const keychains = env['ZOOSCOPE_KEYCHAIN'] === 'no' ? [] : [systemKeychain()];
   let given: string | null = passphrase === '' ? null : passphrase;

@@ -1,7 +1,7 @@
 /**
- * The app without a face: services on this machine's files, sockets and processes. Every host puts its carrier in
- * front of it.
- * Must hold: one app for each data directory; after `close` no session, no server process and no lock is left.
+ * Composes the app's backend: the services, wired to this machine's files, sockets and processes. Each host adds its
+ * own channel to the UI. Only one app can run per data directory, and `close` leaves no session, server process or lock
+ * behind.
  */
 
 import { setMaxListeners } from 'node:events';
@@ -45,55 +45,58 @@ export interface AppOptions {
   readonly dataDirectory: string;
   readonly secrets: SecretStore;
   readonly logger: Logger;
-  /** What makes process.execPath a plain Node for server processes. */
+  /** The environment variables that make `process.execPath` run as plain Node for server processes. */
   readonly serverEnv?: Readonly<Record<string, string>>;
-  /** The system's dialog for files, where the host has one. */
+  /** Shows the system's file dialog. Omitted if the host has none. */
   readonly chooseFile?: ExportFiles['choose'];
   readonly window?: HostWindow;
 }
 
-/** What else is known of the ensemble that is opened at the start. */
+/** Additional options for what the app opens at startup. */
 export interface StartWay {
-  /** The name of a saved connection, in the place of the connect string. */
+  /** The name of a saved connection to open instead of a connect string. */
   readonly connection?: string;
   readonly access?: Access;
-  /** What a connect string that is new is marked as; absent: what `Services.profileFor` makes of it. */
+  /**
+   * The environment to assign if the connect string has no saved connection yet. If omitted, the services choose the
+   * default.
+   */
   readonly environment?: ProfileEnvironment;
-  /** Called before the local ensemble of the very first run is made. */
+  /** Called on the first run of the app, before the sample local ensemble is created. */
   readonly onFirstRun?: () => void;
-  /** Its passwords, for this run. */
+  /** The passwords for the ensemble. They are used for this run only. */
   readonly secrets?: AccessSecrets;
-  /** An export to be opened instead of any ensemble; absolute. */
+  /** The absolute path of an export file to open instead of an ensemble. */
   readonly file?: string;
 }
 
 export interface App {
   readonly openDoor: OpenDoor;
   readonly window: WindowDesk;
-  /** Where exports go unless a person says otherwise. */
+  /** The default folder for exports. */
   readonly exportFolder: string;
   /**
-   * Decides what views open at their start. What goes wrong is logged, and the views start empty. The servers of the
-   * very first run are not waited for: the window loads while they start.
+   * Selects what the UI opens at startup. Other failures than those listed are logged, and the UI then starts empty. On
+   * the first run this does not wait for the local servers, so the window loads while they start.
    *
-   * @param connect the ensemble that was asked for; null: on the very first run a local ensemble with the sample tree
-   * @throws UsageError UnknownProfile, AmbiguousProfile
+   * @param connect The connect string to open. If null, the first run creates a local ensemble with the sample tree.
+   * @throws UsageError UnknownProfile or AmbiguousProfile if the named connection cannot be identified.
    */
   chooseStart(connect: string | null, way?: StartWay): Promise<void>;
-  /** Ends sessions, servers and the lock. Safe to call twice. */
+  /** Closes all sessions, stops the servers and releases the instance lock. Safe to call twice. */
   close(): Promise<void>;
 }
 
 const SIGNAL_LISTENERS_MAX = 1_000;
 
-/** Sessions get this long to say goodbye, and servers to stop; then the exit of the process ends them. */
+/** The time allowed for sessions to close and servers to stop. After that, the exit of the process ends them. */
 const CLOSE_WITHIN_MS = 12_000;
 
 /**
- * Puts the app together.
+ * Takes the instance lock and creates the services.
  *
- * @throws UsageError AlreadyRunning when another process has this data directory; the system's error when the
- *   directory cannot be made
+ * @throws UsageError AlreadyRunning if another process is using the data directory.
+ * @throws A system error if the directory cannot be created.
  */
 export async function composeApp(options: AppOptions): Promise<App> {
   const { dataDirectory, logger } = options;
@@ -105,7 +108,8 @@ export async function composeApp(options: AppOptions): Promise<App> {
     );
   }
   installNodeText();
-  // One call may have hundreds of requests under way, each listening to its signal; Node suspects a leak above 10.
+  // One call can have hundreds of requests in flight that all listen to its signal. By default Node warns about a leak
+  // above 10 listeners.
   setMaxListeners(SIGNAL_LISTENERS_MAX);
   const context: NodeContext = { ...options, exportFolder: exportFolder() };
   const services = createServices(
@@ -127,7 +131,10 @@ export async function composeApp(options: AppOptions): Promise<App> {
   };
 }
 
-/** The program of an AppImage is a disk that is taken away when the app ends. */
+/**
+ * Local servers cannot outlive an AppImage, because its executable is on a file system that is unmounted when the app
+ * exits.
+ */
 const mayStay = (env: Readonly<Record<string, string | undefined>>): boolean => (env['APPIMAGE'] ?? '') === '';
 
 function portsOf({ host, files, dataDirectory, secrets, logger, serverEnv, chooseFile, window }: AppOptions): Ports {
@@ -162,7 +169,7 @@ function portsOf({ host, files, dataDirectory, secrets, logger, serverEnv, choos
   };
 }
 
-/** Where exports go unless a person says otherwise; ZOOSCOPE_EXPORTS names another folder. */
+/** Returns the default folder for exports, which ZOOSCOPE_EXPORTS can override. */
 function exportFolder(): string {
   const own = process.env['ZOOSCOPE_EXPORTS'];
   return own === undefined || own === '' ? join(homedir(), 'zooscope-exports') : resolve(own);

@@ -1,7 +1,7 @@
 /**
- * The one door between views and services: contract x services. In: a command's name and unknown params. Out: a
- * result or a failure, whole, as a value. Must hold: nothing reaches a service before its params are checked and the
- * connection's guard has allowed it; whatever is thrown behind the door comes out as a Failure.
+ * Dispatches calls from the UI to the service handlers, and is the only entry point to them. No call reaches a handler
+ * until its parameters are validated and the connection's read-only guard has allowed it. Any error that a handler
+ * throws is returned as a Failure value.
  */
 
 import { setMaxListeners } from 'node:events';
@@ -14,17 +14,21 @@ import type { Caller, CallContext, Handler } from '../service/context.ts';
 import { makeFailure, toFailure } from '../service/failure.ts';
 import type { Services } from '../service/services.ts';
 
-/** Calls of one view that may run at once; one more is refused. */
+/** The maximum number of concurrent calls from one renderer. Further calls are rejected. */
 const CALLS_AT_ONCE_MAX = 1_000;
 
 export interface Dispatcher {
-  /** Never rejects. */
+  /** Runs a call. Errors are returned in the outcome, so the promise never rejects. */
   call(callId: string, command: string, params: unknown): Promise<CallOutcome>;
-  /** Cancels a running call; one that has ended, or never was, is ignored. */
+  /** Cancels a running call. An unknown or finished call is ignored. */
   cancel(callId: string): void;
-  /** @returns stops listening */
+  /**
+   * Subscribes to the app's events.
+   *
+   * @returns A function that unsubscribes.
+   */
   onEvent(listener: (name: string, payload: unknown) => void): () => void;
-  /** Cancels what runs, ends what was kept going for this view, and stops its events. */
+  /** Cancels the running calls, releases the resources held for this renderer, and stops sending it events. */
   close(): void;
 }
 
@@ -32,7 +36,10 @@ export interface DispatcherOptions {
   readonly callsAtOnceMax?: number;
 }
 
-/** A door for one view (or for several that share it: they are one caller then, for what lasts as long as a view). */
+/**
+ * Creates the dispatcher for one renderer. Renderers that share a dispatcher count as one caller for resources that are
+ * tied to a caller's lifetime.
+ */
 export function createDispatcher(services: Services, options: DispatcherOptions = {}): Dispatcher {
   const callsAtOnceMax = options.callsAtOnceMax ?? CALLS_AT_ONCE_MAX;
   const running = new Map<string, AbortController>();
@@ -53,7 +60,7 @@ export function createDispatcher(services: Services, options: DispatcherOptions 
       const refused = refuse(callId) ?? authorise(services, name, params);
       if (refused !== null) return { ok: false, failure: refused };
       const abort = new AbortController();
-      // Each request that is under way listens to it; Node suspects a leak above 10.
+      // Every request in flight listens to this signal. By default Node warns about a leak above 10 listeners.
       setMaxListeners(Infinity, abort.signal);
       running.set(callId, abort);
       try {
@@ -80,7 +87,10 @@ export function createDispatcher(services: Services, options: DispatcherOptions 
   };
 }
 
-/** Why a call is not let through, or null. Reads nothing of the params but the id of the connection. */
+/**
+ * Returns the failure that rejects a call, or null if the call is allowed. The parameters are not validated yet, so the
+ * decision uses only the connection id.
+ */
 function authorise(services: Services, name: string, params: unknown): Failure | null {
   if (!Object.hasOwn(services.commands, name))
     return makeFailure('usage', 'UnknownCommand', `there is no command ${name}`);
@@ -108,7 +118,7 @@ async function carryOut(
     return { ok: false, failure: makeFailure('usage', 'InvalidParams', `${field}: ${issue.message}`, pathOf(params)) };
   }
   try {
-    // The schema that was looked up by this name has just checked them.
+    // The casts are safe, because the schema of this same command has just validated the parameters.
     const handler = services.handlers[name] as Handler<CommandName>;
     return { ok: true, value: await handler(checked.output as Params<typeof name>, context) };
   } catch (error) {
@@ -146,7 +156,9 @@ function createCaller(): { readonly caller: Caller; readonly gone: () => void } 
   };
 }
 
-/** What only reads has no effect that somebody would have to look for. */
+/**
+ * Marks a failed read as safe to retry. A read changes nothing, so the user does not need to check its effect first.
+ */
 function asOf(command: Command, failure: Failure): Failure {
   const isRead = command.access === 'read' && failure.hint === 'hint.lookThenRetry';
   return isRead ? { ...failure, hint: 'hint.retry', retrySafe: true } : failure;

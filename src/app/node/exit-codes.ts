@@ -1,15 +1,18 @@
-/** Exit codes that mean the same in every command, or that one of our processes reads from another. */
+/** Defines the exit codes that all commands share, and those that one Zooscope process reads from another. */
 
 import { constants } from 'node:os';
 
-/** The desktop app could not show its window (EX_UNAVAILABLE of sysexits.h): whoever started it may go another way. */
+/**
+ * The desktop app could not show its window (EX_UNAVAILABLE in sysexits.h). The launcher can then fall back to the
+ * browser.
+ */
 export const DESKTOP_FAILED = 69;
 
-/** Bad options, bad files: what the shell gets. */
+/** The exit code for a usage error, such as an invalid option or file. */
 export const EXIT_USAGE = 2;
 
-/** What a shell adds to the number of the signal that ended a program. */
+/** A shell reports a program that was killed by a signal as this value plus the signal number. */
 const SIGNAL_EXIT = 128;
 
-/** What a shell gives for a program that a signal ended. */
+/** Returns the exit code that a shell reports for a program killed by the given signal. */
 export const signalExitCode = (name: NodeJS.Signals): number => SIGNAL_EXIT + constants.signals[name];

@@ -1,6 +1,6 @@
 /**
- * Frames as MessagePack: the host's half of what src/app/view/api/frames.ts does, with the same options. The two layers
- * may not import each other; test/contract holds them together.
+ * Encodes and decodes RPC frames as MessagePack on the host side. The renderer has its own codec with the same options,
+ * because the two layers must not import each other. Contract tests check that they stay compatible.
  */
 
 import { Decoder, Encoder } from '@msgpack/msgpack';
@@ -8,15 +8,18 @@ import { ownBytes } from './own-bytes.ts';
 
 const decoder = new Decoder({ useBigInt64: true });
 
-/** One frame as bytes. Each has an encoder of its own, since an encoder keeps the largest buffer that it ever needed. */
+/**
+ * Encodes one frame. Each call uses a new encoder, because an encoder retains the largest buffer that it has ever
+ * needed.
+ */
 export function encodeFrame(frame: unknown): Uint8Array {
   return new Encoder({ useBigInt64: true, ignoreUndefined: true }).encodeSharedRef(frame);
 }
 
 /**
- * One frame from bytes; byte arrays in it are copies of their own.
+ * Decodes one frame. Byte arrays in the result are copies and do not share the input buffer.
  *
- * @returns null when the bytes are not one well-formed value
+ * @returns null if the bytes are not exactly one well-formed value.
  */
 export function decodeFrame(bytes: Uint8Array): unknown {
   try {

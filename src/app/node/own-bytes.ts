@@ -1,16 +1,16 @@
 /**
- * Byte arrays that stand for themselves. A slice of a larger buffer (a socket's chunk, a whole reply) would take the
- * whole buffer with it through a structured clone, and show the neighbours' bytes to whoever gets it.
+ * Replaces byte arrays that are slices of a larger buffer (a socket chunk, a whole reply) with copies. A structured
+ * clone of a slice would copy the whole buffer and expose the adjacent bytes to the receiver.
  */
 
-/** Deeper nesting is not what the contract has. */
+/** No value in the contract is nested more deeply than this. */
 const DEPTH_MAX = 64;
 
 /**
- * The same value, in which every byte array is a plain Uint8Array that fills its buffer. What does so already
- * is kept; objects and arrays are copied only along the way to something that changed.
+ * Returns an equal value in which every byte array is a plain Uint8Array that fills its own buffer. Objects and arrays
+ * are copied only if they contain a byte array that had to be replaced.
  *
- * @throws RangeError when the value is nested too deeply
+ * @throws RangeError if the value is nested too deeply.
  */
 export function ownBytes(value: unknown): unknown {
   return own(value, 0);

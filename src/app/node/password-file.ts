@@ -1,4 +1,4 @@
-/** Files that hold a password, as people save them. */
+/** Reads password files in the encodings that users commonly save them in. */
 
 import { readFileSync } from 'node:fs';
 import { decodeTextFile } from '../../core/base/text-file.ts';
@@ -7,9 +7,10 @@ import { UsageError } from '../../core/model/errors.ts';
 import { oneLine } from '../../core/model/visible-text.ts';
 
 /**
- * The lines of a small file: UTF-8, or what editors and PowerShell make of it.
+ * Reads the lines of a small file in UTF-8, or in another encoding that editors and PowerShell produce.
  *
- * @param what names the file in the error @throws UsageError FileFailed
+ * @param label Identifies the file in error messages.
+ * @throws UsageError FileFailed if the file cannot be read.
  */
 export function linesOf(file: string, what: string): readonly string[] {
   let bytes: Buffer;
@@ -19,14 +20,18 @@ export function linesOf(file: string, what: string): readonly string[] {
     throw new UsageError('FileFailed', `${what}: ${errorMessage(error)}`);
   }
   const { text, encoding } = decodeTextFile(bytes);
-  // A password has no language from which its encoding could be inferred.
+  // Latin-1 is only a guess, because a password has no natural-language text from which to infer the encoding.
   if (encoding === 'latin-1') {
     process.stderr.write(`zooscope: warning: ${oneLine(file)} is not UTF-8 and is read as Latin-1; save it as UTF-8\n`);
   }
   return text.split(/\r?\n/);
 }
 
-/** The first line of a file that holds a password; blanks count, they may belong to it. @throws UsageError FileFailed */
+/**
+ * Returns the first line of a password file. Whitespace is not trimmed, because it may be part of the password.
+ *
+ * @throws UsageError FileFailed if the file cannot be read or its first line is empty.
+ */
 export function firstLineOf(file: string, what: string): string {
   const [line = ''] = linesOf(file, what);
   if (line === '')

@@ -1,8 +1,11 @@
-/** What every answer to a page carries, under Electron's own scheme and on the web host alike. */
+/**
+ * Defines the security headers of every response to the renderer, both under Electron's custom scheme and on the web
+ * host.
+ */
 
 /**
- * Scripts come from the app's own files only. Monaco writes style elements and keeps its icon font in a data URL,
- * and its workers may start from a blob.
+ * Allows scripts only from the app's own files. The exceptions are for Monaco, which writes style elements, loads its
+ * icon font from a data URL and may start its workers from a blob.
  */
 export const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",

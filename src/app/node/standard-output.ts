@@ -9,9 +9,10 @@ const STDOUT = 1;
 const READER_LEFT = new Set(['EPIPE', 'ECONNRESET', 'ERR_STREAM_DESTROYED']);
 
 /**
- * Starts watching standard output.
+ * Starts watching standard output for write errors.
  *
- * @returns a function that turns the command's exit code into that of the process, once the command has ended
+ * @returns A function to call when the command has finished. It takes the command's exit code and returns the exit code
+ *   for the process.
  */
 export function watchStandardOutput(): (exitCode: number) => Promise<number> {
   const { stdout, stderr } = process;
@@ -28,7 +29,8 @@ export function watchStandardOutput(): (exitCode: number) => Promise<number> {
   stdout.on('error', (error: Error) => {
     if (failure !== null || READER_LEFT.has(systemCode(error))) return;
     failure = error;
-    // A command that has its own listener reports the error itself, unless it goes on to claim success.
+    // A command with its own error listener reports the error itself. If that command still returns 0, the error is
+    // reported at exit.
     if (stdout.listenerCount('error') === 1) report();
   });
   return async (exitCode) => {

@@ -1,16 +1,16 @@
 /**
- * The view's build as a table from URL path to file, read once at start. A path that is not in the table does not
- * exist, so no request can lead out of the folder, whatever it spells.
+ * Maps URL paths to the files of the built renderer. The table is built once at startup and only paths in it are
+ * served, so no request can escape the folder.
  */
 
 import { readdir } from 'node:fs/promises';
 import { extname, join, relative, sep } from 'node:path';
 
 export interface StaticFile {
-  /** Absolute. */
+  /** The absolute path of the file. */
   readonly file: string;
   readonly type: string;
-  /** Its name changes with its content: it can be kept for ever. */
+  /** Whether the file name contains a content hash, so that the file can be cached forever. */
   readonly immutable: boolean;
 }
 
@@ -32,18 +32,18 @@ const TYPES: Readonly<Record<string, string>> = {
   '.txt': 'text/plain; charset=utf-8',
 };
 
-/** Vite's `name-hash.ext` below assets/. */
+/** Matches the `name-hash.ext` files that Vite writes to assets/. */
 const HASHED = /^\/assets\/.+-[\w-]{8,}\.\w+$/;
 
 /**
- * Lists a folder. `/` is its index.html.
+ * Builds the table for a folder. The path `/` maps to its index.html.
  *
- * @throws the system's error when the folder cannot be read
+ * @throws A system error if the folder cannot be read.
  */
 export async function listStaticFiles(folder: string): Promise<StaticFiles> {
   const files = new Map<string, StaticFile>();
   for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
-    // Links are left out: they could lead anywhere.
+    // Symbolic links are skipped, because they could point outside the folder.
     if (!entry.isFile()) continue;
     const file = join(entry.parentPath, entry.name);
     const path = `/${relative(folder, file).split(sep).join('/')}`;

@@ -1,19 +1,19 @@
-/** Reports for people who look at the terminal, or at the log of whatever started us. */
+/** Writes log entries as text lines, for a terminal or for the log of the parent process. */
 
 import type { Logger, LogLevel } from '../../core/base/logger.ts';
 import { harmless, oneLine } from '../../core/model/visible-text.ts';
 
 const RANK: Readonly<Record<LogLevel, number>> = { debug: 0, info: 1, warn: 2, error: 3 };
 
-/** The level that a word of the environment names; `warn` where it names none. */
+/** Parses a log level from the value of an environment variable. Returns `warn` if the value is missing or invalid. */
 export function logLevelOf(word: string | undefined): LogLevel {
   return word !== undefined && Object.hasOwn(RANK, word) ? (word as LogLevel) : 'warn';
 }
 
 /**
- * One line for each report from `lowest` upwards.
+ * Creates a logger that writes one line for each entry at `minLevel` or above.
  *
- * @param write takes a whole line with its end
+ * @param write Receives a complete line, including its line ending.
  */
 export function streamLogger(write: (line: string) => void, lowest: LogLevel): Logger {
   return {
@@ -32,7 +32,7 @@ function shown(value: unknown): string {
   return String(value);
 }
 
-/** What JSON has no word for; of an error it would leave out what happened. */
+/** Converts errors and bigints to strings. JSON cannot represent a bigint, and would omit the message of an error. */
 function plain(value: unknown): unknown {
   if (value instanceof Error) return String(value);
   return typeof value === 'bigint' ? `${value}` : value;

@@ -1,5 +1,6 @@
 /**
- * What a view may send. Views are not trusted: whatever comes from one is checked here before anything looks at it.
+ * Validates the frames that a renderer sends. Renderers are not trusted, so every frame is checked here before it is
+ * used.
  */
 
 import * as v from 'valibot';
@@ -7,7 +8,7 @@ import * as v from 'valibot';
 const CallId = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 const RequestId = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 
-/** birpc's request for one of the host's two functions; answers are not expected from a view. */
+/** A birpc request for one of the host's two functions, `call` or `cancel`. A renderer never sends responses. */
 const ViewFrame = v.variant('m', [
   v.strictObject({
     t: v.literal('q'),
@@ -19,7 +20,7 @@ const ViewFrame = v.variant('m', [
 ]);
 export type ViewFrame = v.InferOutput<typeof ViewFrame>;
 
-/** The frame, or null when it is not one that a view may send. */
+/** Returns the validated frame, or null if a renderer is not allowed to send it. */
 export function readViewFrame(value: unknown): ViewFrame | null {
   const parsed = v.safeParse(ViewFrame, value);
   return parsed.success ? parsed.output : null;

@@ -1,7 +1,7 @@
 /**
- * One view, served: its calls go to the dispatcher, the app's events go to it. The same for every carrier.
- * Must hold: each view has a door of its own, and reaches only its own calls; a malformed frame ends this view and
- * nothing else; the door closes with the view.
+ * Serves one renderer over any kind of channel: its calls go to a dispatcher, and the app's events are sent to it. Each
+ * renderer has its own dispatcher, which closes with the channel, so it can only reach its own calls. A malformed frame
+ * disconnects only the renderer that sent it.
  */
 
 import { createBirpc } from 'birpc';
@@ -12,33 +12,41 @@ import type { CallOutcome, HostFunctions, ViewFunctions } from '../contract/wire
 import { ownBytes } from './own-bytes.ts';
 import { readViewFrame } from './view-frames.ts';
 
-/** The host's end of a carrier. After `close`, or once the other side is gone, `send` does nothing. */
+/** The host's end of the channel to a renderer. `send` does nothing after either side has closed the channel. */
 export interface ViewChannel {
-  /** @param kind an event may be the reason to give up on a view that does not read */
+  /**
+   * @param kind Whether the frame is a response or an event. A channel may disconnect a renderer that does not keep up
+   *   with events.
+   */
   send(frame: unknown, kind: 'answer' | 'event'): void;
   onFrame(listener: (frame: unknown) => void): void;
-  /** Called once, whoever ended it. */
+  /** Sets a listener that is called once when either side closes the channel. */
   onClose(listener: () => void): void;
   close(reason: string): void;
 }
 
-/** The part of a view's dispatcher that is needed here. */
+/** The dispatcher methods that are needed to serve a renderer. */
 export interface CallDoor {
   call(callId: string, command: string, params: unknown): Promise<CallOutcome>;
   cancel(callId: string): void;
-  /** @returns stops listening */
+  /**
+   * Subscribes to the app's events.
+   *
+   * @returns A function that unsubscribes.
+   */
   onEvent(listener: (name: string, payload: unknown) => void): () => void;
-  /** The view has gone: ends what it had running. */
+  /** Cancels the renderer's running calls after it has disconnected. */
   close(): void;
 }
 
-/** Makes the door of a view that has just come. */
+/** Creates the dispatcher for a newly connected renderer. */
 export type OpenDoor = () => CallDoor;
 
 /**
- * Serves a view until its channel closes.
+ * Serves a renderer until its channel closes.
  *
- * @param logger told about malformed frames, and about a dispatcher that throws (a bug: it answers with values)
+ * @param logger Receives reports of malformed frames, and of errors thrown by the dispatcher. Such an error is a bug,
+ *   because a dispatcher returns failures as values.
  */
 export function serveView(channel: ViewChannel, openDoor: OpenDoor, logger: Logger): void {
   const door = openDoor();
@@ -65,7 +73,7 @@ export function serveView(channel: ViewChannel, openDoor: OpenDoor, logger: Logg
       on: (listener) => {
         receive = listener;
       },
-      // Never what every object inherits.
+      // Resolve only these two names, never an inherited property such as `constructor`.
       resolver: (name) => (name === 'call' ? call : name === 'cancel' ? cancel : undefined),
       timeout: -1,
       onGeneralError(error) {

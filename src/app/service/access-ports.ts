@@ -1,4 +1,4 @@
-/** What connections need of this machine besides sockets: its Kerberos, its kubectl, its home directory. */
+/** Declares the platform interfaces that connections need besides sockets: Kerberos, kubectl and the home directory. */
 
 import type { CancelSignal } from '../../core/base/signal.ts';
 import type { SaslLogin } from '../../core/client/sasl.ts';
@@ -8,27 +8,30 @@ import type { KerberosAccess, KubernetesAccess } from '../contract/access.ts';
 export type { KerberosAccess, KerberosIdentity, KubeContext, KubernetesAccess, KubeServers };
 
 export interface Kerberos {
-  /** @param foreignNames this machine's DNS does not know the servers: their names count as they are written */
+  /**
+   * @param foreignNames Whether the local DNS cannot resolve the server names. If so, the names are used exactly as
+   *   written.
+   */
   login(access: KerberosAccess, foreignNames: boolean): SaslLogin;
   identity(access: KerberosAccess): Promise<KerberosIdentity>;
 }
 
-/** Both throw UsageError with a KubernetesCode, and CancelledError. */
+/** Looks up Kubernetes contexts and servers. Both methods throw CancelledError, or UsageError with a KubernetesCode. */
 export interface Kubernetes {
   contexts(access: KubernetesAccess, signal: CancelSignal): Promise<KubeContext[]>;
   servers(access: KubernetesAccess, signal: CancelSignal): Promise<KubeServers[]>;
 }
 
 export interface HomeFolder {
-  /** A path that begins with `~/` as the system has it; any other as it is. */
+  /** Replaces a leading `~/` with the home directory. Other paths are returned unchanged. */
   expand(path: string): string;
-  /** The reverse. */
+  /** Replaces a leading home directory with `~/`. */
   abbreviate(path: string): string;
-  /** @throws UsageError FileFailed, also for a file that is larger */
+  /** @throws UsageError FileFailed if the file cannot be read or is larger than `maxBytes`. */
   read(path: string, bytesMax: number): Promise<Uint8Array>;
 }
 
-/** Each is left out by a host that has none. */
+/** The optional platform interfaces for connections. A host omits those that it does not support. */
 export interface AccessPorts {
   readonly kerberos?: Kerberos;
   readonly kubernetes?: Kubernetes;

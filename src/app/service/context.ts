@@ -1,12 +1,12 @@
-/** What every command handler gets beside its params, and how handlers are typed. */
+/** Defines the types of command handlers and the context that they receive with their parameters. */
 
 import type { Unsubscribe } from '../../core/base/emitter.ts';
 import type { CancelSignal } from '../../core/base/signal.ts';
 import type { CommandName, EventName, EventPayload, Params, Result } from '../contract/contract.ts';
 
-/** The window or page that calls; what it asked to be kept going ends with it. */
+/** The renderer that makes a call. Subscriptions and other resources that it requested end when it disconnects. */
 export interface Caller {
-  /** Calls `fn` once when the view goes away, at once if it has. */
+  /** Calls `fn` once when the renderer disconnects, or immediately if it already has. */
   onGone(fn: () => void): Unsubscribe;
 }
 
@@ -20,10 +20,10 @@ export type Handler<N extends CommandName> = (
   context: CallContext,
 ) => Promise<Result<N>> | Result<N>;
 export type Handlers = { readonly [N in CommandName]: Handler<N> };
-/** Some of the handlers, as one service brings them. */
+/** The handlers for a subset of the commands, as provided by one service. */
 export type HandlersOf<N extends CommandName> = Pick<Handlers, N>;
 
-/** Tells every view. */
+/** Emits an event to all connected renderers. */
 export type Tell = <N extends EventName>(name: N, payload: EventPayload<N>) => void;
 
 export type ServiceEvent = {

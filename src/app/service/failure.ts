@@ -1,6 +1,6 @@
 /**
- * Errors as they cross to the view: whole. In: anything thrown. Out: a Failure with the layer that failed and what
- * to try. What is not one of our errors is a bug, and says so.
+ * Converts thrown errors to Failure values for the UI. A Failure also names the layer that failed and a hint on what to
+ * try. Anything that is not a ZooError is reported as a bug.
  */
 
 import { errorMessage } from '../../core/base/thrown.ts';
@@ -19,7 +19,7 @@ interface Row {
 const row = (layer: FailureLayer, hint: Hint | null): Row => ({ layer, hint });
 
 const ROWS: Readonly<Record<BuiltInFailureCode, Row>> = {
-  // Answers of the server.
+  // Server errors.
   NoNode: row('node', 'hint.refresh'),
   NodeExists: row('node', 'hint.chooseOtherName'),
   NotEmpty: row('node', 'hint.children'),
@@ -50,7 +50,7 @@ const ROWS: Readonly<Record<BuiltInFailureCode, Row>> = {
   ReconfigInProgress: row('request', 'hint.later'),
   ApiError: row('request', null),
   InvalidCallback: row('request', null),
-  // The connection and the session.
+  // Connection and session errors.
   ConnectionLoss: row('socket', 'hint.lookThenRetry'),
   Malformed: row('session', 'hint.checkServer'),
   NameNotFound: row('name', 'hint.checkName'),
@@ -62,7 +62,7 @@ const ROWS: Readonly<Record<BuiltInFailureCode, Row>> = {
   ServerSilent: row('session', 'hint.checkServer'),
   NoServer: row('session', 'hint.later'),
   NoServers: row('request', 'hint.checkConnectString'),
-  // SSH (platform/way/ssh): the message says what to do.
+  // SSH errors. They have no hint, because their messages already say what to do.
   NoSsh: row('tunnel', null),
   BadDestination: row('tunnel', null),
   BastionUnknown: row('tunnel', null),
@@ -88,7 +88,7 @@ const ROWS: Readonly<Record<BuiltInFailureCode, Row>> = {
   SshFailed: row('tunnel', null),
   NoTunnel: row('tunnel', null),
   NoPrivateFolder: row('tunnel', null),
-  // Kubernetes (platform/way/kubernetes): likewise.
+  // Kubernetes errors. Their messages also say what to do.
   NoKubectl: row('kubernetes', null),
   KubeConfig: row('kubernetes', null),
   KubeDenied: row('kubernetes', null),
@@ -96,7 +96,7 @@ const ROWS: Readonly<Record<BuiltInFailureCode, Row>> = {
   KubeUnreachable: row('kubernetes', null),
   PodUnreachable: row('kubernetes', null),
   KubectlFailed: row('kubernetes', null),
-  // TLS (platform/way/tls).
+  // TLS errors.
   CertificateUntrusted: row('tls', 'hint.trust'),
   CertificateSelfSigned: row('tls', 'hint.trust'),
   CertificateName: row('tls', 'hint.certificateName'),
@@ -114,7 +114,7 @@ const ROWS: Readonly<Record<BuiltInFailureCode, Row>> = {
   TlsTimeout: row('tls', 'hint.serverTls'),
   TlsEnded: row('tls', 'hint.serverTls'),
   TlsFailed: row('tls', 'hint.serverTls'),
-  // Refused here.
+  // Errors that the app itself raises.
   BadConnectString: row('request', 'hint.checkConnectString'),
   BadPath: row('request', 'hint.checkPath'),
   InvalidPath: row('request', 'hint.checkPath'),
@@ -153,7 +153,7 @@ const ROWS: Readonly<Record<BuiltInFailureCode, Row>> = {
   SecretsLocked: row('app', null),
   WrongPassphrase: row('app', null),
   KeychainFailed: row('app', 'hint.keepOtherwise'),
-  // Files, jobs and the journal.
+  // Errors from files, jobs and the journal.
   BadExport: row('request', 'hint.checkFile'),
   BadFileName: row('request', 'hint.checkFile'),
   FileFailed: row('app', 'hint.checkDisk'),
@@ -180,7 +180,7 @@ const ROWS: Readonly<Record<BuiltInFailureCode, Row>> = {
   NotUndoable: row('request', null),
 };
 
-/** Where the reason tells more of what to try than the code does. */
+/** Reasons that allow a more specific hint than their error code. */
 const ROWS_OF_REASONS: Readonly<Record<string, Row>> = {
   'reason.file.missing': row('request', 'hint.otherFile'),
   'reason.file.path': row('request', 'hint.otherFile'),
@@ -192,7 +192,9 @@ const ROWS_OF_REASONS: Readonly<Record<string, Row>> = {
   'reason.noParent': row('node', 'hint.makeParent'),
 };
 
-/** For codes that only a newer server knows, or that are said outside of the window. */
+/**
+ * The fallback for codes that are not listed above, such as those of newer servers or those used only outside the UI.
+ */
 const BY_KIND: Readonly<Record<ZooError['kind'], Row>> = {
   answer: row('request', null),
   usage: row('request', null),
@@ -211,10 +213,10 @@ export function registerFailures(table: FailureTable): void {
 }
 
 /**
- * The error, whole, for the view.
+ * Converts an error to a Failure that can be sent to the UI.
  *
- * @param error anything thrown
- * @param path the node it is about, where the error itself does not say
+ * @param error Any thrown value.
+ * @param path The affected znode. Used only if the error has no path of its own.
  */
 export function toFailure(error: unknown, path: string | null = null): Failure {
   if (!(error instanceof ZooError)) return bugFailure(error, path);
@@ -225,8 +227,8 @@ export function toFailure(error: unknown, path: string | null = null): Failure {
     code: error.code,
     message: error.message,
     layer,
-    // A request that certainly had no effect needs no check before it is retried. The reason of an
-    // unsupported request already says what it needs.
+    // A request that certainly had no effect can be retried without checking first. An unsupported request needs no
+    // hint, because its reason already says what is required.
     hint:
       error instanceof UnsupportedError ? null : hint === 'hint.lookThenRetry' && error.retrySafe ? 'hint.retry' : hint,
     path: error instanceof KeeperError && error.path !== null ? error.path : path,
@@ -236,9 +238,9 @@ export function toFailure(error: unknown, path: string | null = null): Failure {
 }
 
 /**
- * A failure that no error stands behind: refused at the door, or found by a check.
+ * Creates a Failure without a thrown error, for example when the dispatcher rejects a call or a check finds a problem.
  *
- * @param reason says what the message says
+ * @param reason The translatable form of the message.
  */
 export function makeFailure(
   kind: Failure['kind'],

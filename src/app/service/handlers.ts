@@ -30,7 +30,7 @@ import { transferHandlers } from './jobs/handlers.ts';
 import type { TransferService } from './jobs/transfer-service.ts';
 import { watchHandlers } from './watches/watches-service.ts';
 
-/** What handlers share: the world, and the services that live as long as the app. */
+/** The dependencies that handlers share: the platform interfaces and the services that live as long as the app. */
 export interface HandlerParts {
   readonly ports: Ports;
   readonly openClient: NonNullable<Ports['openClient']>;
@@ -58,7 +58,7 @@ export function allHandlers(parts: HandlerParts): HandlersOf<keyof typeof APP_CO
   const { ports, openClient, tell, profiles, needs, questions, logins, connections, sources, journal } = parts;
   const kept = createKept(journal, ports.transfer.tools);
   return {
-    // The app, and the way in.
+    // The app, profiles and connections.
     ...appHandlers(ports.app, parts.start, parts.settings, parts.notices),
     ...parts.window.handlers,
     ...secretHandlers(ports.secrets, tell),
@@ -68,10 +68,10 @@ export function allHandlers(parts: HandlerParts): HandlersOf<keyof typeof APP_CO
     ...connectionTestHandlers({ ports, openClient, needs, helpers: { profiles, questions }, logins }, tell),
     ...connectionHandlers(connections),
     ...questionHandlers(questions),
-    // Reading nodes.
+    // Reading znodes.
     ...sourceHandlers(sources, connections),
     ...watchHandlers(connections, ports),
-    // Changing them.
+    // Changing znodes.
     ...nodeHandlers(connections, createDeletions(ports, connections, journal, tell), kept, journal),
     ...createNodeHandlers(parts),
     ...aclHandlers(connections, parts.identityParts, kept, ports.clock),

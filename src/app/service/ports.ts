@@ -1,6 +1,6 @@
 /**
- * What the services need of the outside world. Hosts implement it: files, keychains, processes, names, clocks,
- * chance and sockets come in through here and nowhere else.
+ * Declares the platform interfaces (ports) that hosts implement for the services. They are the services' only access to
+ * files, keychains, processes, DNS, clocks, randomness and sockets.
  */
 
 import type { ClientOptions, ZooKeeper } from '../../core/client/api.ts';
@@ -26,98 +26,97 @@ import type { AccessPorts } from './access-ports.ts';
 
 export type { SecretsState, SecretsWish };
 
-/** What a store holds when it is asked. */
+/** The result of loading a document from its store. */
 export type Stored =
   | { readonly kind: 'none' }
   | { readonly kind: 'document'; readonly value: unknown }
-  /** There is something, and it is no JSON document. */
+  /** The file exists but is not valid JSON. */
   | { readonly kind: 'damaged'; readonly reason: string };
 
-/** One JSON document. Nothing but plain JSON values goes in (no bigint, no bytes). */
+/** Stores one JSON document. Values must be plain JSON, without bigints or byte arrays. */
 export interface Store {
-  /** Names the store in error messages: the path of its file. */
+  /** The path of the store's file, for error messages. */
   readonly name?: string;
   load(): Promise<Stored>;
-  /** Replaces the document as a whole: after a crash there is the old one or the new one, never a mixture. */
+  /** Replaces the document atomically, so a crash leaves either the old or the new version. */
   save(value: unknown): Promise<void>;
   /**
-   * Moves what is stored out of the way, under a name ending in `.bad`, so that the next save does not destroy it.
+   * Renames the stored file to end in `.bad`, so that the next save does not overwrite it.
    *
-   * @returns where it was put, as a person would look for it
+   * @returns The new location, for display to the user.
    */
   setAside(): Promise<string>;
 }
 
-/** Secrets by key, apart from the settings. */
+/** Stores secrets by key, separately from the settings. */
 export interface SecretStore {
-  /** @returns null when there is none, it can no longer be decrypted, or nobody gives the passphrase */
+  /** @returns null if the secret is missing or undecryptable, or the user does not give the passphrase. */
   get(key: string): Promise<string | null>;
-  /** @throws UsageError SecretsLocked, KeychainFailed, StoreFailed: it is not kept then */
+  /** @throws UsageError SecretsLocked, KeychainFailed or StoreFailed. The secret is then not stored. */
   set(key: string, secret: string): Promise<void>;
-  /** Forgets it; one that is not there is ignored. */
+  /** Deletes a secret. A missing key is ignored. */
   remove(key: string): Promise<void>;
-  /** Left out: they stay in memory, and there is nothing to decide. */
+  /** Omitted if secrets are only held in memory, so that there is nothing to configure. */
   readonly keeping?: SecretKeeping;
 }
 
-/** Where secrets are kept, and what a person has to say to that. */
+/** Lets the user unlock the saved secrets and choose where they are stored. */
 export interface SecretKeeping {
   state(): Promise<SecretsState>;
-  /** Tells of questions, too: as long as nobody listens, nobody is asked for a passphrase. */
+  /** Fires on state changes and passphrase requests. Without a listener, the user is never prompted. */
   readonly changed: Event<SecretsState>;
-  /** Opens them for this run; null: not now. @throws UsageError WrongPassphrase */
+  /** Unlocks the secrets for this run. Null declines the prompt. @throws UsageError WrongPassphrase. */
   unlock(passphrase: string | null): Promise<SecretsState>;
-  /** Moves them all. @throws UsageError WrongPassphrase, SecretsLocked, KeychainFailed, StoreFailed: all is as before then */
+  /** Moves all secrets or none. @throws UsageError WrongPassphrase, SecretsLocked, KeychainFailed, StoreFailed. */
   keep(wish: SecretsWish): Promise<SecretsState>;
 }
 
 export type Lookup =
   | { readonly ok: true; readonly addresses: readonly string[] }
-  /** @property code the system's word, such as ENOTFOUND */
+  /** @property code The system's error code, such as ENOTFOUND. */
   | { readonly ok: false; readonly code: string; readonly reason: string };
 
-/** Host names to addresses, as the operating system resolves them. Never rejects. */
+/** Resolves host names to addresses through the operating system. A lookup never rejects. */
 export interface Resolver {
   lookup(host: string): Promise<Lookup>;
 }
 
 export interface Hash {
-  /** SHA-1, 20 bytes. */
+  /** Returns the 20-byte SHA-1 digest. */
   sha1(bytes: Uint8Array): Uint8Array | Promise<Uint8Array>;
 }
 
-/** A folder of logs, each under a name of letters, digits, dots and dashes. */
+/** A folder of append-only logs. Log names consist of letters, digits, dots and dashes. */
 export interface LogFolder {
-  /** Made with its first line. */
+  /** Returns the log with this name. Its file is created when the first line is appended. */
   log(name: string): AppendLog;
-  /** @throws UsageError FileFailed */
+  /** @throws UsageError FileFailed if the folder cannot be read. */
   names(): Promise<readonly string[]>;
-  /** Removes a log for good; one that is not there is ignored. @throws UsageError FileFailed */
+  /** Permanently deletes a log. A missing log is ignored. @throws UsageError FileFailed. */
   remove(name: string): Promise<void>;
 }
 
-/** The exports on this machine. Files are named by absolute paths. */
+/** Reads and writes the export files on this machine. All file names are absolute paths. */
 export interface ExportFiles {
-  /** Where exports go unless a person says otherwise. */
+  /** The default folder for exports. */
   readonly folder: string;
   input(file: string): ExportInput;
-  /** @param options `overwrite`: whether a file of this name may be replaced */
+  /** @param options `overwrite` allows an existing file to be replaced. */
   output(options: {
     readonly file: string;
     readonly compression: ExportCompression;
     readonly overwrite: boolean;
   }): ExportOutput;
-  /** The exports in the folder; none when there is no folder. @throws UsageError FileFailed */
+  /** Lists the exports in the default folder, which need not exist. @throws UsageError FileFailed. */
   list(): Promise<readonly { readonly file: string; readonly bytes: number; readonly atMs: number }[]>;
-  /** @throws UsageError FileFailed when it is not there */
+  /** Returns the size of a file. @throws UsageError FileFailed if the file does not exist. */
   bytes(file: string): Promise<number>;
-  /** Whether something of this name is there. */
   exists(file: string): Promise<boolean>;
-  /** Whether the system would take it as an absolute path. */
+  /** Whether this platform treats the name as an absolute path. */
   isAbsolute(file: string): boolean;
   /**
-   * Shows the system's dialog. `supported` is false if there is none, and `file` is null if the user cancels. `replace`
-   * is true if the file to save to exists and the user agreed to replace it.
+   * Shows the system's file dialog. `supported` is false if there is none, and `file` is null if the user cancels.
+   * `replace` is true if the selected file exists and the user agreed to replace it.
    */
   choose(
     mode: 'open' | 'folder' | 'save',
@@ -125,7 +124,7 @@ export interface ExportFiles {
   ): Promise<{ readonly supported: boolean; readonly file: string | null; readonly replace?: boolean }>;
 }
 
-/** Files of jobs on many nodes, and of the journal of what was overwritten. */
+/** The storage for jobs, export files and the undo journal. */
 export interface TransferPorts {
   readonly tools: TransferTools;
   readonly files: ExportFiles;
@@ -133,15 +132,14 @@ export interface TransferPorts {
   readonly history: LogFolder;
 }
 
-/** What the app is, for `app.info`. */
 export interface AppFacts {
   readonly version: string;
   readonly host: 'electron' | 'web';
-  /** process.platform */
+  /** The value of `process.platform`. */
   readonly platform: string;
-  /** Whether this Node has it. */
+  /** Whether this version of Node supports zstd compression. */
   readonly zstd: boolean;
-  /** Local servers can outlive the app: its program is still there then. */
+  /** Whether local servers can outlive the app, which requires its executable to remain available. */
   readonly serversMayStay: boolean;
 }
 
@@ -150,51 +148,51 @@ export type { HostWindow };
 export interface AskOptions {
   readonly timeoutMs: number;
   readonly signal?: CancelSignal | undefined;
-  /** The way of the connection that the server belongs to; left out: plain TCP. */
+  /** The transport of the server's connection. Defaults to plain TCP. */
   readonly transport?: Transport | undefined;
 }
 
-/** One connection to one server without a session: four-letter words. */
+/** Sends a four-letter or AdminServer command to one server, without a session, and returns the reply. */
 export type AskServer = (server: ServerAddress, word: string, options: AskOptions) => Promise<string>;
 
 export type AccessSecrets = Readonly<Partial<Record<AccessSecretName, string>>>;
 
-/** What has to be asked on the way; who asks adds the connection. */
+/** A prompt that a route needs to show. The prompt service adds the id and the connection name. */
 export type WayQuestion = Omit<Question, 'id' | 'connection'>;
 
 export interface WayAnswer {
   readonly text: string;
-  /** Whether it may be kept, should it be taken. */
+  /** Whether the user wants the answer saved if it is accepted. */
   readonly keep: boolean;
 }
 
 /**
- * Puts a question to the person. Never rejects.
+ * Shows a prompt to the user. The promise never rejects.
  *
- * @param signal takes the question back
- * @returns null when the person gives up, or the question was taken back
+ * @param signal Cancels the prompt.
+ * @returns null if the user dismisses the prompt or it is cancelled.
  */
 export type AskPerson = (question: WayQuestion, signal: CancelSignal) => Promise<WayAnswer | null>;
 
-/** What a connection's way to its servers is made of. */
+/** The settings and secrets that are needed to open the route to a connection's servers. */
 export interface WaySettings {
-  /** For people: the connection's name, where something has to be asked. */
+  /** The connection's name, which is shown in prompts. */
   readonly name: string;
   readonly access: Access;
   readonly secrets: AccessSecrets;
-  /** Asks the person. Left out: nobody is there who could answer. */
+  /** Prompts the user. Omitted if there is no user who could answer. */
   readonly ask?: AskPerson;
-  /** Keeps a password that was taken, because the person said so. */
+  /** Saves a password that was accepted and that the user chose to save. */
   readonly keepSecret?: (name: AccessSecretName, secret: string) => void;
 }
 
 /**
- * The way to the servers of one connection: every byte to them goes through its transport. Sessions, four-letter words
- * and tests share it, and so one tunnel.
+ * The route to the servers of one connection. All traffic to them uses its transport, so sessions, four-letter commands
+ * and tests share one tunnel.
  */
 export interface Way {
   readonly transport: Transport;
-  /** Lets go of tunnels; connections that are open end. Safe to call twice. */
+  /** Releases the route's tunnels and ends its open connections. Safe to call twice. */
   close(): void;
 }
 
@@ -202,9 +200,9 @@ export interface Ports extends AccessPorts {
   readonly app: AppFacts;
   readonly openStore: (name: string) => Store;
   readonly secrets: SecretStore;
-  /** Plain TCP: to local servers, and to whatever has no access settings. */
+  /** The plain TCP transport, for local servers and for connections without access settings. */
   readonly transport: Transport;
-  /** Prepares a way; files and tunnels are opened with the first connection. Left out: plain TCP for all. */
+  /** Prepares a route, which opens its files and tunnels on first use. If omitted, plain TCP is used. */
   readonly openWay?: (settings: WaySettings) => Way;
   readonly resolver: Resolver;
   readonly hash: Hash;
@@ -214,10 +212,10 @@ export interface Ports extends AccessPorts {
   readonly logger: Logger;
   readonly transfer: TransferPorts;
   readonly window?: HostWindow;
-  /** Opens a session; the client's connectZooKeeper where this is left out. Tests hand in fakes. */
+  /** Opens a session. Defaults to `connectZooKeeper`, and tests inject a fake. */
   readonly openClient?: (options: ClientOptions) => ZooKeeper;
-  /** Sends a four-letter word; the client's own where this is left out. Tests hand in fakes. */
+  /** Sends a four-letter command. Defaults to the client's implementation, and tests inject a fake. */
   readonly askServer?: AskServer;
-  /** Puts a command to an AdminServer; the client's own where this is left out. Tests hand in fakes. */
+  /** Sends an AdminServer command. Defaults to the client's implementation, and tests inject a fake. */
   readonly askAdmin?: AskServer;
 }

@@ -111,7 +111,7 @@ function createCoreServices(ports: Ports, tell: Tell, hooks: AppHooks): CoreServ
   };
 }
 
-/** The journal of what was overwritten, told to every view. */
+/** Creates the undo journal and emits its changes to all renderers. */
 function journalOf({ clock, random, logger, transfer }: Ports, tell: Tell): Journal {
   return new Journal({
     clock,

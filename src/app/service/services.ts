@@ -1,6 +1,6 @@
 /**
- * The services of the app, put together: what the world gives goes in, handlers for every command and one stream of
- * events come out. Nothing here knows which host runs it.
+ * Assembles the app's services from the platform ports, and exposes a handler for every command and one event stream.
+ * This code does not depend on the host that runs it.
  */
 
 import { Emitter, type Event } from '../../core/base/emitter.ts';
@@ -22,7 +22,7 @@ import { profileByName, profileReaching } from './profiles/by-name.ts';
 import type { ProfilesService } from './profiles/profiles-service.ts';
 import { createServiceGraph } from './service-graph.ts';
 
-/** What the dispatcher has to know of a connection before it lets a call through. */
+/** The connection state that the dispatcher checks before it allows a write. */
 export interface ConnectionGuard {
   readonly readOnly: boolean;
 }
@@ -33,11 +33,11 @@ export interface Services {
   readonly eventSchemas: Events;
   readonly handlers: Handlers;
   readonly events: Event<ServiceEvent>;
-  /** For the dispatcher's reports of bugs. */
+  /** The logger to which the dispatcher reports bugs. */
   readonly logger: Logger;
-  /** For a host with a window of its own. */
+  /** The bridge to the native window. Only hosts that have a window use it. */
   readonly window: WindowDesk;
-  /** Null for a connection that is not open. */
+  /** Returns the guard for a connection, or null if the connection is not open. */
   guard(connectionId: string): ConnectionGuard | null;
   /**
    * Runs the first-run hook if no connection is saved yet.
@@ -48,23 +48,27 @@ export interface Services {
    */
   firstRun(begins?: () => void): Promise<string | null>;
   /**
-   * Saves a connection for the command line's `--connect`, or finds the one that is saved.
+   * Finds the saved connection for the CLI's `--connect` option, or saves a new one.
    *
-   * @param environment of a new one; absent: production, unless all its servers are on this machine
-   * @returns its profile's id
+   * @param environment The environment of a new connection. Defaults to production unless all servers are on this
+   *   machine.
+   * @returns The profile id.
    */
   profileFor(connectString: string, access?: Access, environment?: ProfileEnvironment): Promise<string>;
-  /** The saved connection of that name. @returns its profile's id @throws UsageError UnknownProfile, AmbiguousProfile */
+  /**
+   * Returns the id of the saved connection with this name.
+   *
+   * @throws UsageError UnknownProfile or AmbiguousProfile.
+   */
   profileNamed(name: string): Promise<string>;
-  /** Passwords for a connection, handed in with the start of the app: they are not stored. */
+  /** Provides passwords for a connection that were passed when the app started. They are not stored. */
   handIn(profileId: string, secrets: AccessSecrets): void;
-  /** What views open at their start (`app.info`, which waits for it). */
+  /** Sets what the UI opens at startup. If this is a promise, `app.info` waits for it. */
   setStart(start: StartChoice | Promise<StartChoice>): void;
   /** Closes every session and stops every local server. Safe to call twice. */
   close(): Promise<void>;
 }
 
-/** Puts the services together. */
 export function createServices(ports: Ports, features: readonly BackendFeature[]): Services {
   const { logger, secrets } = ports;
   const events = new Emitter<ServiceEvent>();
@@ -93,7 +97,7 @@ export function createServices(ports: Ports, features: readonly BackendFeature[]
     handIn: (profileId, secrets) => needs.handIn(profileId, secrets),
     setStart: (chosen) => void (start = chosen),
     async close() {
-      // Whoever waits for the passphrase goes on without.
+      // Decline any pending passphrase prompt, so that the code waiting for it can continue.
       await secrets.keeping?.unlock(null).catch((error: unknown) => logger.log('warn', String(error)));
       cluster.stop();
       logins.closeAll();
@@ -115,7 +119,7 @@ function merge<T>(tables: readonly Partial<T>[]): T {
   return Object.fromEntries(merged) as T;
 }
 
-/** What nobody has said anything about is handled with the care that production needs. */
+/** Treats an unknown ensemble as production, to be safe, unless all of its servers are on this machine. */
 function environmentOf(connectString: string): ProfileEnvironment {
   const reading = readConnectString(connectString);
   return reading.ok && reading.target.servers.every(({ host }) => isLoopback(host)) ? 'local' : 'production';

@@ -1,12 +1,15 @@
-/** What the services need from a host that has a window of its own. */
+/** Declares what the services need from a host that has a native window. */
 
 import type { PathRequest } from '../contract/window.ts';
 
-/** What only a host with a window of its own can do. */
+/** The functions that only a host with a native window can provide. */
 export interface HostWindow {
   /** Shows the log file in the system's file manager. */
   showLogs(): void;
-  /** What somebody who helps has to know of this app and machine, in English; nothing of connections or passwords. */
+  /**
+   * Returns English diagnostic information about the app and the machine, for support requests. It contains no
+   * connections or passwords.
+   */
   details(): string;
   /** Shows the system's open dialog, and returns null if the user cancels. */
   choosePath(request: PathRequest): Promise<string | null>;

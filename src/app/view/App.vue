@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The window: top bar, the page on screen, and what lies over it. */
+/** The root component: the top bar, the current page, and the dialogs and toasts above them. */
 import { computed, onBeforeUnmount, onMounted, watchEffect } from 'vue';
 import { movesCaret } from './base/key-bindings.ts';
 import Providers from './components/base/Providers.vue';
@@ -52,7 +52,7 @@ watchEffect(() => {
     shown === undefined
       ? []
       : [shown.name, ...(shown.source === undefined ? [t(`connection.environments.${shown.environment}`)] : [])];
-  // Seen also where the page is one of many.
+  // The warning goes in the title so that it is visible even when the page is a background tab.
   const bad = connections.list
     .flatMap(({ connectionId }) => health.of(connectionId) ?? [])
     .find((view) => view.health.tone === 'bad');

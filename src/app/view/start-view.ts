@@ -1,4 +1,4 @@
-/** Makes the view over any link: the page's own, or a test's. */
+/** Starts the UI over a link to the host, which is either the page's real link or a test link. */
 
 import { createPinia } from 'pinia';
 import { createApp, watch, type App as VueApp } from 'vue';
@@ -30,7 +30,9 @@ import './theme/fonts.css';
 import './theme/tokens.css';
 import './theme/base.css';
 
-/** Mounts the view on an element. What is open already is shown; so is what the command line asked for. */
+/**
+ * Mounts the UI on an element, then shows a connection that is already open or the one requested on the command line.
+ */
 export async function startView(link: Link, element: Element): Promise<VueApp> {
   provideBackend(askingForSecrets(createApi(link), (profileId, name) => useSecretsStore().ask(profileId, name)));
   applyLanguage('system');
@@ -61,7 +63,7 @@ export async function startView(link: Link, element: Element): Promise<VueApp> {
   return app;
 }
 
-/** Of this tab alone, and only until it is closed. */
+/** The sessionStorage key for the active connection. The value belongs to this browser tab and ends with it. */
 const SHOWN_KEY = 'zooscope.shown';
 
 async function showFirst(toasts: ReturnType<typeof useToastsStore>): Promise<void> {
@@ -69,7 +71,7 @@ async function showFirst(toasts: ReturnType<typeof useToastsStore>): Promise<voi
   const connections = useConnectionsStore();
   const { startProfileId = null, startFile } = useAppStore().info ?? {};
   const open = connections.list.at(-1);
-  // A reload must not put another ensemble under somebody's hands.
+  // Restore the active connection, so that a reload never switches the user to a different ensemble.
   const before = sessionStorage.getItem(SHOWN_KEY) ?? '';
   watch(
     () => workbench.shownId,
@@ -85,7 +87,7 @@ async function showFirst(toasts: ReturnType<typeof useToastsStore>): Promise<voi
   }
 }
 
-/** Jobs that the end of the app cut off: they wait to be gone on with. */
+/** Notifies the user of jobs that were interrupted when the app last exited and that can be resumed. */
 function tellInterrupted(): void {
   const jobs = useTransfersStore().list.filter(({ state, resumable }) => state === 'interrupted' && resumable);
   const [first] = jobs;

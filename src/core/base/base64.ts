@@ -1,8 +1,7 @@
-/** Base64 (RFC 4648, with padding), as java.util.Base64 writes it in digest ids. */
+/** Base64 encoding (RFC 4648, with padding), which matches the output of java.util.Base64 in digest ACL ids. */
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** The bytes as base64 text. */
 export function toBase64(bytes: Uint8Array): string {
   let out = '';
   for (let i = 0; i < bytes.length; i += 3) {

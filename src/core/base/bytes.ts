@@ -1,8 +1,8 @@
-/** Small helpers over byte arrays. */
+/** Utility functions for byte arrays. */
 
 export const NO_BYTES: Uint8Array = new Uint8Array(0);
 
-/** All parts in one new array. */
+/** Copies all parts into one new array. */
 export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
   let length = 0;
   for (const part of parts) length += part.length;
@@ -15,7 +15,7 @@ export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
   return out;
 }
 
-/** All parts as one array: a view where they lie one behind the other in the same memory, else a copy. */
+/** Joins the parts into one array. Returns a view without copying if the parts are adjacent in the same buffer. */
 export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   const first = parts[0] ?? NO_BYTES;
   if (parts.length <= 1) return first;
@@ -28,14 +28,13 @@ export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   return new Uint8Array(buffer, byteOffset, end - byteOffset);
 }
 
-/** True when both hold the same bytes. */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
   return true;
 }
 
-/** Two lower-case hex digits a byte. */
+/** Encodes bytes as lowercase hexadecimal, two digits per byte. */
 export function toHex(bytes: Uint8Array): string {
   let out = '';
   for (const byte of bytes) out += byte.toString(16).padStart(2, '0');
@@ -43,9 +42,9 @@ export function toHex(bytes: Uint8Array): string {
 }
 
 /**
- * The bytes that hex digits spell.
+ * Decodes a hexadecimal string.
  *
- * @throws RangeError when the text is not pairs of hex digits
+ * @throws RangeError if the text is not an even number of hex digits.
  */
 export function fromHex(text: string): Uint8Array {
   if (!/^([0-9a-fA-F]{2})*$/.test(text)) throw new RangeError('not pairs of hex digits');
@@ -54,7 +53,7 @@ export function fromHex(text: string): Uint8Array {
   return out;
 }
 
-/** What comes behind the first `count` bytes of a stream. */
+/** Yields the contents of a byte stream without its first `count` bytes. */
 export async function* bytesBehind(count: number, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let left = count;
   for await (const chunk of chunks) {
@@ -63,5 +62,5 @@ export async function* bytesBehind(count: number, chunks: AsyncIterable<Uint8Arr
   }
 }
 
-/** For numbers of fixed widths. */
+/** Returns a DataView over the same memory, for reading and writing fixed-width numbers. */
 export const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);

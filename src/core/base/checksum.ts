@@ -1,15 +1,17 @@
-/** The two checksums of ZooKeeper's files: Adler-32 (log and snapshot seals) and CRC-32 (tree digest). */
+/**
+ * The two checksums that ZooKeeper uses: Adler-32 for transaction logs and snapshots, and CRC-32 for the tree digest.
+ */
 
 import { encodeUtf8 } from './text.ts';
 
 const ADLER_MODULUS = 65521;
-/** The most bytes whose sums stay below 2^31 before a modulo is needed. */
+/** The maximum number of bytes that can be summed between two modulo operations while the sums stay below 2^31. */
 const ADLER_RUN_BYTES = 3800;
 
 /**
- * Adler-32 (RFC 1950), continued from `start`.
+ * Computes the Adler-32 checksum (RFC 1950), continuing from the checksum `start`.
  *
- * @returns an unsigned 32-bit number
+ * @returns An unsigned 32-bit integer.
  */
 export function adler32(bytes: Uint8Array, start = 1): number {
   let a = start & 0xffff;
@@ -33,7 +35,7 @@ export function adler32(bytes: Uint8Array, start = 1): number {
   return ((b << 16) | a) >>> 0;
 }
 
-/** Four tables one after the other: what a byte does to the sum, and what it does with one, two, three more behind it. */
+/** Four consecutive lookup tables for the slicing-by-4 algorithm, which processes four bytes per step. */
 const CRC_TABLES = makeCrcTables();
 
 function makeCrcTables(): Int32Array {
@@ -51,19 +53,19 @@ function makeCrcTables(): Int32Array {
 }
 
 type Crc32 = (bytes: Uint8Array, start: number) => number;
-/** Below this, the call into the runtime costs more than it saves. */
+/** For inputs shorter than this, the overhead of the native call outweighs its speed. */
 const RUNTIME_FROM_BYTES = 192;
 let runtimeCrc32: Crc32 | null = null;
 
-/** Has long values summed by the runtime's routine, which the processor has instructions for; null: by the one here. */
+/** Installs a hardware-accelerated CRC-32 for long inputs. Pass null to use only the JavaScript implementation. */
 export function useCrc32(routine: Crc32 | null): void {
   runtimeCrc32 = routine;
 }
 
 /**
- * CRC-32 (IEEE, as java.util.zip.CRC32) of bytes[from, to), continued from `start`.
+ * Computes the CRC-32 (IEEE, like java.util.zip.CRC32) of bytes[from, to), continuing from the checksum `start`.
  *
- * @returns an unsigned 32-bit number
+ * @returns An unsigned 32-bit integer.
  */
 export function crc32(bytes: Uint8Array, start = 0, from = 0, to = bytes.length): number {
   if (to - from >= RUNTIME_FROM_BYTES && runtimeCrc32 !== null)
@@ -87,7 +89,7 @@ export function crc32(bytes: Uint8Array, start = 0, from = 0, to = bytes.length)
   return ~c >>> 0;
 }
 
-/** CRC-32 of a text's UTF-8, for short text that is nearly always ASCII: nothing is made for it then. */
+/** Computes the CRC-32 of a string's UTF-8 encoding. ASCII strings, the common case, need no allocation. */
 export function crc32Text(text: string): number {
   let c = ~0;
   for (let i = 0; i < text.length; i++) {

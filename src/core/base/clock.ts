@@ -1,12 +1,12 @@
-/** Time, handed in by the host so that tests can drive it. */
+/** The time source. The host injects it so that tests can control time. */
 
-/** Stops a timer; calling it twice, or after the timer fired, does nothing. */
+/** Cancels a timer. Calling it again, or after the timer has fired, has no effect. */
 export type CancelTimer = () => void;
 
 export interface Clock {
-  /** Milliseconds on a clock that never jumps; only differences mean anything. */
+  /** Returns monotonic time in milliseconds. Only the difference between two values is meaningful. */
   monotonicMs(): number;
-  /** Milliseconds since 1970-01-01 UTC, as people and stats show it. */
+  /** Returns wall-clock time in milliseconds since the Unix epoch. */
   wallMs(): number;
   /** Calls `fn` once after `delayMs` milliseconds. */
   after(delayMs: number, fn: () => void): CancelTimer;

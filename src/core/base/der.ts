@@ -1,8 +1,8 @@
-/** DER, as X.509 certificates are written in: elements of a tag, a length and contents (X.690). Reading only. */
+/** A minimal reader for DER (X.690), the tag-length-value encoding of X.509 certificates. */
 
 export interface DerElement {
   readonly tag: number;
-  /** The whole element, its tag and length included. */
+  /** The complete encoded element, including its tag and length. */
   readonly bytes: Uint8Array;
   readonly contents: Uint8Array;
 }
@@ -15,7 +15,7 @@ export const DerTag = {
   utf8String: 0x0c,
   sequence: 0x30,
   set: 0x31,
-  /** The first context-specific element that holds others. */
+  /** The constructed, context-specific tag [0]. */
   context0: 0xa0,
 } as const;
 
@@ -23,7 +23,10 @@ const MULTI_BYTE_TAG = 0x1f;
 const LONG_LENGTH = 0x80;
 const LENGTH_BYTES_MAX = 4;
 
-/** The element that begins at `at`; null when there is no whole one. Tags above 30 and indefinite lengths are none. */
+/**
+ * Reads the element at offset `at`. Returns null if the element is truncated, or if it uses an unsupported feature: a
+ * tag number above 30 or an indefinite length.
+ */
 export function derElement(bytes: Uint8Array, at = 0): DerElement | null {
   const tag = bytes[at];
   const first = bytes[at + 1];
@@ -40,7 +43,7 @@ export function derElement(bytes: Uint8Array, at = 0): DerElement | null {
   return { tag, bytes: bytes.subarray(at, start + length), contents: bytes.subarray(start, start + length) };
 }
 
-/** The elements within an element, or any row of them; null when something else stands between or behind them. */
+/** Reads a sequence of consecutive elements. Returns null unless the whole input consists of valid elements. */
 export function derElements(contents: Uint8Array): readonly DerElement[] | null {
   const out: DerElement[] = [];
   let at = 0;
@@ -53,7 +56,7 @@ export function derElements(contents: Uint8Array): readonly DerElement[] | null 
   return out;
 }
 
-/** The contents of an object identifier as numbers with dots; null when they are cut off. */
+/** Decodes the contents of an object identifier to dotted notation. Returns null if the contents are truncated. */
 export function derOid(contents: Uint8Array): string | null {
   const parts: bigint[] = [];
   let value = 0n;
@@ -68,7 +71,7 @@ export function derOid(contents: Uint8Array): string | null {
   }
   const [first, ...rest] = parts;
   if (first === undefined) return null;
-  // The first number holds two: 40 times the one, which is at most 2, plus the other.
+  // The first value encodes the first two arcs as 40 * X + Y, where X is at most 2.
   const head = first < 40n ? 0n : first < 80n ? 1n : 2n;
   return [head, first - head * 40n, ...rest].join('.');
 }

@@ -1,10 +1,10 @@
-/** One kind of event, any number of listeners, called in the order in which they came. */
+/** A typed emitter for a single event. Listeners are called in the order in which they subscribed. */
 
-/** Ends a subscription; calling it twice does nothing. */
+/** Ends a subscription. Calling it again has no effect. */
 export type Unsubscribe = () => void;
 
 export interface Event<T> {
-  /** Calls `listener` for each event from now on. */
+  /** Calls `listener` for every future event. */
   on(listener: (value: T) => void): Unsubscribe;
 }
 
@@ -12,7 +12,7 @@ export class Emitter<T> implements Event<T> {
   #listeners: ((value: T) => void)[] = [];
 
   on(listener: (value: T) => void): Unsubscribe {
-    // A fresh function, so that one listener added twice is two subscriptions.
+    // Wrap the listener, so that adding the same function twice creates two independent subscriptions.
     const own = (value: T): void => listener(value);
     this.#listeners = [...this.#listeners, own];
     return () => {
@@ -20,7 +20,7 @@ export class Emitter<T> implements Event<T> {
     };
   }
 
-  /** Tells every listener that was there when the call began. What a listener throws reaches the caller. */
+  /** Calls the listeners that were subscribed when this call began. An exception from a listener reaches the caller. */
   emit(value: T): void {
     for (const listener of this.#listeners) listener(value);
   }

@@ -1,19 +1,23 @@
 /**
- * The order in which Java walks a HashSet, where it shows in what a server answers: by bin of the hash table, in one
- * bin as the items were added.
+ * Reproduces the iteration order of Java's HashSet, which is visible in some replies of Apache's server. Items are
+ * ordered by hash bucket, and by insertion order within a bucket.
  */
 
 const FIRST_BINS = 16;
 const LOAD = 0.75;
 
-/** String.hashCode */
+/** Computes the same value as Java's `String.hashCode`. */
 export function javaHashOfText(text: string): number {
   let hash = 0;
   for (let i = 0; i < text.length; i++) hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0;
   return hash;
 }
 
-/** The size of a HashMap's table after so many items were added one by one. @param from its size before */
+/**
+ * Returns the number of buckets in a Java HashMap after `count` items have been added one by one.
+ *
+ * @param from The initial number of buckets.
+ */
 export function binsOfHashMap(count: number, from = FIRST_BINS): number {
   let bins = from;
   while (count > bins * LOAD) bins *= 2;
@@ -21,10 +25,10 @@ export function binsOfHashMap(count: number, from = FIRST_BINS): number {
 }
 
 /**
- * The items in the order of their bins.
+ * Sorts items into the iteration order of a Java hash table.
  *
- * @param items in the order in which they were added
- * @param bins a power of two
+ * @param items The items in insertion order.
+ * @param capacity The number of buckets, which must be a power of two.
  */
 export function inHashOrder<T>(items: readonly T[], hashOf: (item: T) => number, bins: number): T[] {
   const placed = items.map((item) => {
@@ -35,10 +39,10 @@ export function inHashOrder<T>(items: readonly T[], hashOf: (item: T) => number,
 }
 
 /**
- * The texts in the order of a HashSet's clone to which more were added. A clone's table is made large enough at
- * once, which for few items is smaller than the original's.
+ * Returns the iteration order of a HashSet that was cloned and then extended with `added`. Java sizes a clone's table
+ * for its contents, so a clone with few items has fewer buckets than the original.
  *
- * @param cloned in the order in which they were added to the original
+ * @param cloned The items of the original set, in insertion order.
  */
 export function inOrderOfClone(cloned: readonly string[], more: readonly string[] = []): string[] {
   let bins = 1;

@@ -1,14 +1,14 @@
-/** Where parts report what they do; the host decides where it goes. */
+/** The logging interface. The host decides where log entries are written. */
 
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error';
 
 export interface Logger {
   /**
-   * @param message one sentence
-   * @param fields the numbers that belong to it; ids as text or bigint
+   * @param message A single sentence.
+   * @param fields Structured values for the entry. Pass ids as strings or bigints.
    */
   log(level: LogLevel, message: string, fields?: Readonly<Record<string, unknown>>): void;
 }
 
-/** Says nothing. */
+/** A logger that discards every entry. */
 export const silentLogger: Logger = { log: () => undefined };

@@ -1,9 +1,9 @@
-/** Message digests, handed in by the host. */
+/** Cryptographic hash functions, which the host injects. */
 
 export interface MessageDigests {
   /**
-   * @param algorithm Java's name, such as SHA1, SHA-256, SHA3-256
-   * @returns null when the algorithm is not known
+   * @param algorithm The Java name of the algorithm, such as SHA1, SHA-256 or SHA3-256.
+   * @returns The hash, or null if the algorithm is unknown.
    */
   digest(algorithm: string, bytes: Uint8Array): Uint8Array | null;
 }

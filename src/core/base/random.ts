@@ -1,20 +1,20 @@
-/** Chance, handed in by the host; a seeded source for tests and simulations. */
+/** The source of randomness, which the host injects. Tests and simulations use a seeded source. */
 
 export interface Random {
-  /** A whole number, 0 <= n < 2^32. */
+  /** Returns a random integer n with 0 <= n < 2^32. */
   uint32(): number;
 }
 
 /**
- * A whole number, 0 <= n < bound.
+ * Returns a random integer n with 0 <= n < bound.
  *
- * @param bound 1 to 2^32
+ * @param bound An integer from 1 to 2^32.
  */
 export function below(random: Random, bound: number): number {
   return Math.floor((random.uint32() / 0x1_0000_0000) * bound);
 }
 
-/** The items in a random order (Fisher-Yates); the given list is left as it is. */
+/** Returns a copy of the list in random order (Fisher-Yates shuffle). */
 export function shuffled<T>(random: Random, items: readonly T[]): T[] {
   const out = [...items];
   for (let i = out.length - 1; i > 0; i--) {
@@ -27,9 +27,9 @@ export function shuffled<T>(random: Random, items: readonly T[]): T[] {
 }
 
 /**
- * A repeatable source: the same seed gives the same numbers on every machine (splitmix32).
+ * Creates a deterministic generator (splitmix32). The same seed produces the same numbers on every machine.
  *
- * @param seed any whole number
+ * @param seed Any integer.
  */
 export function seededRandom(seed: number): Random {
   let state = seed | 0;

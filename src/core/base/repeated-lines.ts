@@ -1,9 +1,9 @@
-/** Keeps a peer that tries over and over from filling the log with the same line. */
+/** Suppresses duplicate warnings, so that a peer that keeps retrying cannot flood the log. */
 
 import type { Logger } from './logger.ts';
 
 const AGAIN_AFTER_MS = 60_000;
-/** The members of an ensemble, and some who look in by mistake. */
+/** This limit leaves room for all ensemble members plus some hosts that connect by mistake. */
 const REMEMBERED_MAX = 256;
 
 export class RepeatedLines {
@@ -16,7 +16,7 @@ export class RepeatedLines {
     this.#nowMs = nowMs;
   }
 
-  /** Warns, unless the last line about the same subject said the same within a minute. */
+  /** Logs a warning, unless the previous warning for this subject was identical and is less than a minute old. */
   warn(subject: string, message: string, fields: Readonly<Record<string, unknown>>): void {
     const text = `${message} ${Object.values(fields).map(String).join(' ')}`;
     const before = this.#last.get(subject);
@@ -31,7 +31,7 @@ export class RepeatedLines {
     this.#logger.log('warn', message, fields);
   }
 
-  /** The trouble is over: the next line about the subject is news. */
+  /** Marks the subject's problem as resolved, so that its next warning is always logged. */
   over(subject: string): void {
     this.#last.delete(subject);
   }

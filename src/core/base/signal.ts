@@ -1,4 +1,4 @@
-/** Cancellation, in the shape of the platform's AbortSignal, which the pure layers cannot name. */
+/** A cancellation signal that is compatible with AbortSignal. The platform-independent layers cannot use that type. */
 
 export interface CancelSignal {
   readonly aborted: boolean;
@@ -8,9 +8,9 @@ export interface CancelSignal {
 }
 
 /**
- * Calls `fn` when the signal is cancelled, at once if it already is.
+ * Calls `fn` when the signal is aborted, or immediately if it is already aborted.
  *
- * @returns stops listening
+ * @returns A function that removes the listener.
  */
 export function onCancel(signal: CancelSignal | undefined, fn: () => void): () => void {
   if (signal === undefined) return () => undefined;

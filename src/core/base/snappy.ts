@@ -1,29 +1,31 @@
 /**
- * Snappy's block format (format_description.txt of google/snappy): a length, then runs of literal bytes and copies of
- * what came before. Blocks are small; what strings them together is up to the caller.
+ * Implements the Snappy block format (format_description.txt in google/snappy). A block holds the uncompressed length,
+ * followed by literals and back-references. Blocks are small, and the caller is responsible for framing them.
  */
 
 const HASH_BITS = 14;
 const MATCH_BYTES_MIN = 4;
 const COPY_BYTES_MAX = 64;
 const SHORT_COPY_OFFSET_MAX = 2048;
-/** So that every offset fits the two-byte copy. */
+/**
+ * The maximum uncompressed size of a block. With this limit, every offset fits in a copy element with a 2-byte offset.
+ */
 export const SNAPPY_BLOCK_BYTES_MAX = 65_535;
 
 const LITERAL = 0;
 const COPY_1 = 1;
 const COPY_2 = 2;
 
-/** A block is not what a compressor wrote. */
+/** Thrown when a Snappy block is corrupt or too large. */
 export class SnappyError extends Error {
   override readonly name = 'SnappyError';
 }
 
 /**
- * Unpacks one block.
+ * Decompresses one block.
  *
- * @param bytesMax the longest result that is believed
- * @throws SnappyError for a damaged block
+ * @param maxBytes The largest uncompressed size to accept.
+ * @throws SnappyError if the block is corrupt.
  */
 export function snappyUnpack(block: Uint8Array, bytesMax: number): Uint8Array {
   let at = 0;
@@ -56,7 +58,7 @@ export function snappyUnpack(block: Uint8Array, bytesMax: number): Uint8Array {
     const count = short ? ((tag >>> 2) & 7) + MATCH_BYTES_MIN : (tag >>> 2) + 1;
     const offset = short ? ((tag >>> 5) << 8) + next() : little((tag & 3) === COPY_2 ? 2 : 4);
     if (offset === 0 || offset > end || end + count > length) throw new SnappyError('a snappy copy from nowhere');
-    // Byte by byte: a copy may overlap what it writes, which is how runs are coded.
+    // Copy byte by byte, because the source may overlap the destination. Snappy encodes repeated bytes that way.
     for (let i = 0; i < count; i++, end++) out[end] = out[end - offset] as number;
   }
   if (end !== length) throw new SnappyError('a snappy block is shorter than it says');
@@ -74,10 +76,9 @@ function varint(next: () => number): number {
 }
 
 /**
- * Packs bytes to one block.
+ * Compresses the input into one block.
  *
- * @param bytes at most SNAPPY_BLOCK_BYTES_MAX
- * @throws SnappyError for more
+ * @throws SnappyError if the input is longer than MAX_SNAPPY_BLOCK_BYTES.
  */
 export function snappyPack(bytes: Uint8Array): Uint8Array {
   if (bytes.length > SNAPPY_BLOCK_BYTES_MAX) throw new SnappyError(`${bytes.length} bytes are too many for a block`);
@@ -92,7 +93,7 @@ export function snappyPack(bytes: Uint8Array): Uint8Array {
     const candidate = seen[slot] as number;
     seen[slot] = at;
     if (candidate >= at || view.getUint32(candidate, true) !== word) {
-      // What does not match for long is skipped faster and faster.
+      // The longer no match is found, the larger the step, so that incompressible data is skipped quickly.
       at += 1 + ((at - from) >>> 5);
       continue;
     }
@@ -114,7 +115,7 @@ class Writer {
 
   constructor(from: Uint8Array) {
     this.#from = from;
-    // Literals cost at most a tag of three bytes a run, and a run is followed by a copy that saves at least one byte.
+    // Allocate for the worst case: each literal adds a tag of up to three bytes, and the next copy saves at least one.
     this.#out = new Uint8Array(32 + from.length + Math.ceil(from.length / 6));
     let rest = from.length;
     for (; rest >= 0x80; rest >>>= 7) this.#put((rest & 0x7f) | 0x80);
@@ -141,7 +142,7 @@ class Writer {
   copy(offset: number, bytes: number): void {
     let left = bytes;
     while (left > 0) {
-      // The last piece must not be shorter than a short copy can say.
+      // Split the copy so that the last piece has at least MIN_MATCH_BYTES, the minimum length of a short copy.
       const piece = left > COPY_BYTES_MAX ? Math.min(COPY_BYTES_MAX, left - MATCH_BYTES_MIN) : left;
       if (piece < 12 && offset < SHORT_COPY_OFFSET_MAX) {
         this.#put(((offset >>> 8) << 5) | ((piece - MATCH_BYTES_MIN) << 2) | COPY_1);

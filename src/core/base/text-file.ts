@@ -1,9 +1,8 @@
 /**
- * A small text file as editors and shells leave it, such as zoo.cfg or myid. In: its bytes. Out: its text, and in what
- * it was written, so that it can be put back likewise.
+ * Decodes small text files such as zoo.cfg or myid, and records their encoding so that they can be written back.
  *
- * Apache's server reads zoo.cfg as Latin-1 (Properties.load). People write UTF-8, and mean it; what is no UTF-8 is read
- * as Apache's server does. PowerShell's `>` and editors on Windows put a mark in front, or write UTF-16.
+ * Apache's server reads zoo.cfg as Latin-1 (Properties.load), but users usually write UTF-8. So UTF-8 is tried first,
+ * and Latin-1 is the fallback. PowerShell's `>` and Windows editors may also add a byte order mark or write UTF-16.
  */
 
 import { encodeUtf8, utf8Text } from './text.ts';
@@ -11,16 +10,18 @@ import { encodeUtf8, utf8Text } from './text.ts';
 export type TextEncoding = 'utf-8' | 'latin-1' | 'utf-16le' | 'utf-16be';
 
 export interface TextFile {
-  /** Without a byte order mark. */
+  /** The decoded text, without a byte order mark. */
   readonly text: string;
   readonly encoding: TextEncoding;
 }
 
 const MARK = '\ufeff';
-/** Arguments of one call, far below what any engine takes. */
+/**
+ * The number of arguments passed to one `String.fromCharCode` call. It is far below the limit of any JavaScript engine.
+ */
 const PIECE = 4096;
 
-/** Reads the bytes of a whole file. */
+/** Detects the encoding of a complete file and decodes it. */
 export function decodeTextFile(bytes: Uint8Array): TextFile {
   const utf16 = utf16Of(bytes);
   if (utf16 !== null) return { text: withoutMark(decodeUtf16(bytes, utf16 === 'utf-16le')), encoding: utf16 };
@@ -30,12 +31,15 @@ export function decodeTextFile(bytes: Uint8Array): TextFile {
   return { text: decodeLatin1(bytes), encoding: 'latin-1' };
 }
 
-/** Western text has at most three accented letters in a row, with a few signs before or after them. */
+/**
+ * Matches a run of non-ASCII characters that is plausible in a Western language: at most three accented letters, with a
+ * few symbols before or after them.
+ */
 export const WESTERN_RUN = /^[\xa0¡¿«„“‘’]{0,2}[À-ýŠŒŽšœž]{0,3}[\xa0£¥§©®°±²³µ·ªº»½€…“”’•–—™]{0,2}$/;
 
 /**
- * Whether text that was decoded as Latin-1 reads as a Western language. GBK, Big5 and Shift_JIS decode as Latin-1
- * without an error too, but they produce runs of signs and accented letters that are not part of a word.
+ * Returns whether text that was decoded as Latin-1 looks like a Western language. GBK, Big5 and Shift_JIS also decode
+ * as Latin-1 without an error, but they produce runs of symbols and accented letters that are not part of a word.
  */
 export function isPlausibleLatin1(text: string): boolean {
   for (const { 0: run, index } of text.matchAll(/[^\0-\x7f]+/g)) {
@@ -50,7 +54,7 @@ const QUOTE_OR_COMMENT = /("[^"]*"|'[^']*')|(?:^|[ \t])(?:#|\/\/).*/g;
 /**
  * Finds text that the Latin-1 fallback of `decodeTextFile` has garbled. Comments (`#` or `//`) are ignored.
  *
- * @returns the numbers of the affected lines, from 1
+ * @returns The 1-based numbers of the affected lines.
  */
 export function findGarbledLines({ text, encoding }: TextFile): number[] {
   if (encoding !== 'latin-1') return [];
@@ -58,19 +62,22 @@ export function findGarbledLines({ text, encoding }: TextFile): number[] {
   return lines.flatMap((line, index) => (isPlausibleLatin1(line) ? [] : [index + 1]));
 }
 
-/** The bytes of a text that was changed. What was UTF-16 becomes UTF-8, which everybody reads. */
+/** Encodes a file for writing. Latin-1 is preserved, but UTF-16 is converted to UTF-8, which more programs can read. */
 export function encodeTextFile({ text, encoding }: TextFile): Uint8Array {
   return encoding === 'latin-1' ? Uint8Array.from(text, (char) => char.charCodeAt(0)) : encodeUtf8(text);
 }
 
-/** One character for each byte. */
+/** Decodes Latin-1, which maps each byte to one character. */
 export function decodeLatin1(bytes: Uint8Array): string {
   const parts: string[] = [];
   for (let at = 0; at < bytes.length; at += PIECE) parts.push(String.fromCharCode(...bytes.subarray(at, at + PIECE)));
   return parts.join('');
 }
 
-/** By its mark; without one by the zero that each letter of ASCII has beside it, and that no text has otherwise. */
+/**
+ * Detects UTF-16 by its byte order mark or, without one, by the zero byte in the first ASCII character. Text in other
+ * encodings contains no zero bytes.
+ */
 function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   const [first, second] = bytes;
   if (first === undefined || second === undefined) return null;

@@ -1,30 +1,30 @@
 /**
- * UTF-8 in and out, as Java does it: what is not UTF-8 is read as U+FFFD, never refused.
+ * UTF-8 encoding and decoding. As in Java, invalid input is decoded as U+FFFD and is never rejected.
  *
- * The pure code here serves everywhere; a host may hand in the platform's own routines, which are
- * faster on long text and must give the same results.
+ * The JavaScript implementation works on every platform. A host may install a native codec, which is faster for long
+ * text and must produce the same results.
  */
 
 import { equalBytes } from './bytes.ts';
 
 export interface TextRoutines {
-  /** Decodes bytes[start, end). */
+  /** Decodes the range bytes[start, end). */
   decode(bytes: Uint8Array, start: number, end: number): string;
   encode(text: string): Uint8Array;
 }
 
 const REPLACEMENT = 0xfffd;
-/** Below this length a plain loop beats a call into the platform. */
+/** Up to this length, a plain loop is faster than a call to the native codec. */
 const SHORT_BYTES = 48;
 
 let platform: TextRoutines | null = null;
 
-/** Hands in the platform's routines for long text. */
+/** Installs a native codec, which is then used for long text. */
 export function useTextRoutines(routines: TextRoutines | null): void {
   platform = routines;
 }
 
-/** Decodes bytes[start, end) as UTF-8; malformed sequences become U+FFFD. */
+/** Decodes bytes[start, end) as UTF-8. Malformed sequences become U+FFFD. */
 export function decodeUtf8(bytes: Uint8Array, start = 0, end = bytes.length): string {
   if (end - start <= SHORT_BYTES) {
     const ascii = decodeShortAscii(bytes, start, end);
@@ -33,16 +33,16 @@ export function decodeUtf8(bytes: Uint8Array, start = 0, end = bytes.length): st
   return platform === null ? decodeSlow(bytes, start, end) : platform.decode(bytes, start, end);
 }
 
-/** Encodes text as UTF-8; a lone surrogate becomes U+FFFD. */
+/** Encodes text as UTF-8. A lone surrogate becomes U+FFFD. */
 export function encodeUtf8(text: string): Uint8Array {
   if (platform !== null && text.length > SHORT_BYTES) return platform.encode(text);
   return encodeSlow(text);
 }
 
-/** A list of code units for each short length, used again and again. */
+/** Reusable arrays of code units, one for each possible length of a short string. */
 const UNITS = Array.from({ length: SHORT_BYTES + 1 }, (_, length) => Array.from({ length }, () => 0));
 
-/** In one piece: text that grows letter by letter is a chain of as many objects. */
+/** Builds the string in a single call, because appending characters one by one allocates an object for each of them. */
 function decodeShortAscii(bytes: Uint8Array, start: number, end: number): string | null {
   const units = UNITS[Math.max(0, end - start)] as number[];
   for (let i = 0; i < units.length; i++) {
@@ -70,7 +70,10 @@ function decodeSlow(bytes: Uint8Array, start: number, end: number): string {
   return out;
 }
 
-/** One sequence of two to four bytes: its code point and length, or U+FFFD and the length of its valid prefix. */
+/**
+ * Decodes one sequence of two to four bytes. Returns the code point and the sequence length or, for a malformed
+ * sequence, U+FFFD and the length of the valid prefix.
+ */
 function decodePoint(bytes: Uint8Array, at: number, end: number): [number, number] {
   const lead = bytes[at] as number;
   let need: number;
@@ -137,12 +140,12 @@ function encodeSlow(text: string): Uint8Array {
   return out.slice(0, at);
 }
 
-/** The text that the bytes are, to the last one; null unless they are UTF-8. */
+/** Decodes UTF-8 without replacing any bytes. Returns null if the input is not valid UTF-8. */
 export function utf8Text(bytes: Uint8Array): string | null {
   const text = decodeUtf8(bytes);
-  // Where no replacement character is, nothing was replaced.
+  // If the result contains no replacement character, the input was valid and re-encoding it is unnecessary.
   return !text.includes('\ufffd') || equalBytes(encodeUtf8(text), bytes) ? text : null;
 }
 
-/** The lines of a long text, each a copy: in V8 a piece of a text keeps all of it in memory for as long as the piece is kept. */
+/** Splits text into lines and copies each line. In V8, a substring would keep the whole original string in memory. */
 export const ownLines = (text: string): string[] => JSON.parse(JSON.stringify(text.split('\n'))) as string[];

@@ -1,14 +1,17 @@
-/** What can be told of anything that was thrown. */
+/** Utility functions that extract information from a thrown value of unknown type. */
 
-/** Its message; of what is no error, its text. */
+/** Returns the message of an Error, or the string form of any other value. */
 export const errorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-/** The system's code of an error, such as ENOENT; empty where there is none. */
+/** Returns the error's system code, such as ENOENT, or an empty string if it has none. */
 export function systemCode(error: unknown): string {
   return error instanceof Error && 'code' in error ? String(error.code) : '';
 }
 
-/** A full disk, a directory that may not be written: no bug, and its message is one line. */
+/**
+ * Returns whether the error comes from a failed system call, for example because the disk is full. Such an error is not
+ * a bug, and its message is a single line.
+ */
 export function isSystemError(error: unknown): error is Error {
   return error instanceof Error && 'syscall' in error;
 }

@@ -1,4 +1,4 @@
-/** addAuth: a credential that is confirmed on this connection and sent again on each later one. */
+/** Implements addAuth. The credential is sent on the current connection and again after every reconnect. */
 
 import { onCancel } from '../base/signal.ts';
 import { CancelledError } from '../model/errors.ts';
@@ -11,14 +11,15 @@ import type { Engine } from './engine.ts';
 import { requestFrame } from './request-frame.ts';
 
 /**
- * Resolves when a server took the credential, on this connection or a later one.
+ * Resolves when a server accepts the credential, on this connection or a later one.
  *
- * @throws AuthFailedError when it was refused, after which the client has ended; UsageError RequestTooLarge, BadArguments
+ * @throws AuthFailedError if the server rejects the credential, which also ends the client.
+ * @throws UsageError with the code RequestTooLarge or BadArguments.
  */
 export function addAuth(engine: Engine, info: AuthInfo, options: CallOptions): Promise<void> {
   return new Promise((resolve, reject) => {
     checkAuth(info);
-    // Only for the check of its size: the list makes the frame that is sent.
+    // This frame only validates the request size. AuthList builds the frame that is sent.
     requestFrame(authOperation.code, AuthPacket, { type: 0, ...info }, engine.requestBytesMax);
     if (options.signal?.aborted === true) throw new CancelledError();
     let unlisten = (): void => undefined;

@@ -1,4 +1,7 @@
-/** One question to Apache's AdminServer: GET /commands/<name>, in HTTP/1.0, so that the answer ends with the connection. */
+/**
+ * Sends one request, GET /commands/<name>, to Apache's AdminServer. It uses HTTP/1.0, so the response ends when the
+ * connection closes.
+ */
 
 import { concatBytes } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
@@ -10,12 +13,13 @@ import { ask, type OneShotOptions } from './one-shot.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
 /**
- * Asks for a command that only reads.
+ * Runs a read-only AdminServer command.
  *
- * @param address with the AdminServer's own port
- * @returns the body, which is JSON where it is an AdminServer that answers
- * @throws ConnectionLostError; WireError for an answer that is too long, or none of a web server that has the command;
- *   CancelledError; UsageError BadWord
+ * @param address The host and the port of the AdminServer.
+ * @returns The response body, which is JSON if the peer really is an AdminServer.
+ * @throws WireError if the response is too long or is not an HTTP 200 response.
+ * @throws UsageError (BadWord) if the command name is invalid.
+ * @throws ConnectionLostError or CancelledError if the request does not complete.
  */
 export function adminCommand(
   transport: Transport,

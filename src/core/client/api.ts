@@ -1,4 +1,4 @@
-/** The client's public face: what `connectZooKeeper` gives, and what it asks for. */
+/** The public types of the client: the options of `connectZooKeeper` and the interface that it returns. */
 
 import type { Clock } from '../base/clock.ts';
 import type { Event } from '../base/emitter.ts';
@@ -21,27 +21,35 @@ export interface AuthInfo {
 }
 
 export interface ClientOptions {
-  /** `host[:port][,host[:port]...][/chroot]`; IPv6 in brackets; port 2181 where none is given. */
+  /**
+   * The format is `host[:port][,host[:port]...][/chroot]`, with IPv6 addresses in brackets. The default port is 2181.
+   */
   readonly connectString: string;
-  /** Asked for, in ms; the server has the last word. Default 30,000. */
+  /** The requested session timeout. The server may negotiate a different value. Defaults to 30,000. */
   readonly sessionTimeoutMs?: number;
-  /** Give-up time for one attempt to connect, in ms. Default: session timeout divided by servers, at least 1,000. */
+  /**
+   * The timeout of one connection attempt. Defaults to the session timeout divided by the number of servers, but at
+   * least 1,000.
+   */
   readonly connectTimeoutMs?: number;
-  /** Whether a server that lost its quorum will do. Default false. */
+  /**
+   * Whether the client may connect to a read-only server, which is a server that has lost its quorum. Defaults to
+   * false.
+   */
   readonly canBeReadOnly?: boolean;
-  /** Most requests sent and not yet answered. Default 128. */
+  /** The maximum number of outstanding requests. Defaults to 128. */
   readonly inFlightMax?: number;
-  /** Most requests waiting to be sent; one more is refused. Default 100,000. */
+  /** The maximum number of requests that wait to be sent. Further requests are rejected. Defaults to 100,000. */
   readonly queuedMax?: number;
-  /** The server's jute.maxbuffer: a longer request is refused before it is sent. Default 1,048,575. */
+  /** The server's jute.maxbuffer. The client rejects a larger request without sending it. Defaults to 1,048,575. */
   readonly requestBytesMax?: number;
-  /** Sent on each connection before anything else. */
+  /** Credentials that are sent on every connection, before any request. */
   readonly auth?: readonly AuthInfo[];
-  /** Who logs in on each connection, before anything else. A refusal ends the client. */
+  /** The SASL login that runs first on every connection. A rejected login ends the client. */
   readonly sasl?: SaslLogin | undefined;
-  /** Take up a session that another handle left; a wrong password ends the client as expired. */
+  /** An existing session to resume. If the password is wrong, the client ends in the `expired` state. */
   readonly session?: { readonly id: bigint; readonly password: Uint8Array };
-  /** Try the servers in the order given instead of a random one. Default false. */
+  /** Whether to try the servers in the given order instead of a random order. Defaults to false. */
   readonly keepServerOrder?: boolean;
   /** Describes a server that the caller implements itself, so that the client does not probe it. */
   readonly knownServer?: ServerEvidence | undefined;
@@ -52,63 +60,67 @@ export interface ClientOptions {
 }
 
 /**
- * - connecting: no connection; the session, if there is one, may still live
- * - connected / connectedReadOnly: requests are answered
- * - expired, authFailed, closed: the end; nothing leads out of them
+ * The connection state of a client.
+ *
+ * - `connecting`: There is no connection, but an existing session may still be alive.
+ * - `connected`, `connectedReadOnly`: The server is serving requests.
+ * - `expired`, `authFailed`, `closed`: These states are final.
  */
 export type ClientState = 'connecting' | 'connected' | 'connectedReadOnly' | 'expired' | 'authFailed' | 'closed';
 
 export interface StateChange {
   readonly state: ClientState;
   readonly previous: ClientState;
-  /** The server that the client is, or was last, connected to. */
+  /** The server of the current or most recent connection. */
   readonly server: ServerAddress | null;
-  /** One clause that says why, for a person. */
+  /** A short, human-readable reason for the state change. */
   readonly reason: string | null;
-  /** Wall clock, ms. */
+  /** The wall-clock time of the state change, in milliseconds. */
   readonly atMs: number;
 }
 
-/** When, from where, and as of which transaction a reply came. */
+/** Metadata of a reply: the zxid in its header, the server that sent it, and the time it arrived. */
 export interface ReplyInfo {
   readonly zxid: bigint;
   readonly server: ServerAddress;
-  /** Wall clock, ms. */
+  /** The wall-clock time at which the reply arrived, in milliseconds. */
   readonly atMs: number;
 }
 
-/** One finished request, for the command log. */
+/** Describes one completed request for the command log. */
 export interface RequestRecord {
   readonly xid: number;
   readonly operation: string;
   readonly path: string | null;
   readonly bytesOut: number;
   readonly bytesIn: number;
-  /** From being sent to its reply; null when it never was sent. */
+  /** The time from sending the request to receiving its reply, or null if the request was never sent. */
   readonly latencyMs: number | null;
-  /** 0 for success, the server's code, or null when no reply came. */
+  /** The server's error code (0 for success), or null if no reply arrived. */
   readonly err: number | null;
-  /** How it failed without an answer, if it did. */
+  /** The reason for a client-side failure, such as cancellation or connection loss. It is null otherwise. */
   readonly failure: string | null;
   readonly zxid: bigint | null;
   readonly server: ServerAddress | null;
-  /** Wall clock, ms, when it was sent or failed. */
+  /** The wall-clock time at which the request completed or failed, in milliseconds. */
   readonly atMs: number;
 }
 
 export interface WatchedEvent {
   readonly type: EventType;
   readonly state: KeeperState;
-  /** Without the chroot; null for the end of the session. */
+  /** The znode path without the chroot, or null for the event that reports the end of the session. */
   readonly path: string | null;
-  /** The transaction, where the server tells it (3.9 and later). */
+  /** The zxid of the transaction that triggered the event. Only ZooKeeper 3.9 and later report it. */
   readonly zxid: bigint | null;
 }
 
 /**
- * Called for each event of a watch, in order with replies: always before a read that shows the change resolves.
- * Besides the server's events it is told once when it was taken out by removeWatches (...WatchRemoved), and when the
- * session expired or its credentials were refused (type None, path null): then it is over. What it throws is logged.
+ * A callback for watch events. Events are ordered with replies, so a watcher always runs before a read that reflects
+ * the change resolves.
+ *
+ * The watcher also receives one final event when removeWatches removes it (a ...WatchRemoved type), and when the
+ * session expires or authentication fails (type None, path null). Exceptions from a watcher are logged.
  */
 export type Watcher = (event: WatchedEvent) => void;
 
@@ -119,20 +131,23 @@ export interface ReadOptions extends CallOptions {
   readonly watch?: Watcher | undefined;
 }
 export interface CreateOptions extends CallOptions {
-  /** Default PERSISTENT. */
+  /** Defaults to PERSISTENT. */
   readonly mode?: CreateMode;
-  /** Default world:anyone:cdrwa. */
+  /** Defaults to world:anyone:cdrwa. */
   readonly acl?: readonly Acl[];
-  /** For the TTL modes. */
+  /** The time to live, which applies only to the TTL modes. */
   readonly ttlMs?: bigint;
 }
 
-/** Lists with commas between, as ZooKeeperAdmin.reconfigure takes them: servers that join and leave, or else all members. */
+/**
+ * The arguments of ZooKeeperAdmin.reconfigure, as comma-separated lists. Specify either the joining and leaving
+ * servers, or the complete new membership.
+ */
 export interface ReconfigChange {
   readonly joiningServers?: string | undefined;
   readonly leavingServers?: string | undefined;
   readonly newMembers?: string | undefined;
-  /** The version of the configuration that is meant; left out: any. */
+  /** The expected version of the current configuration. If it is omitted, any version matches. */
   readonly fromConfig?: bigint | undefined;
 }
 
@@ -142,38 +157,45 @@ export interface WithStat {
 }
 
 /**
- * One session to an ensemble. Operations carry the names and the meaning of Apache's Java client. Every one
- * rejects with a ZooError: KeeperError (the server's code), UsageError (refused before it was sent),
- * ConnectionLostError, SessionExpiredError, AuthFailedError, CancelledError, WireError. Requests issued while
- * connecting wait for a connection. When a connection is lost, every request that was issued while it stood is
- * rejected, as in Apache's client: one that was sent with retrySafe false, one that still waited with retrySafe
- * true. None is ever sent twice. A request that is cancelled after it was sent may take effect; it leaves no watch.
- * A request that the server does not support is rejected with UnsupportedError, a KeeperError, and is not sent.
+ * A session with a ZooKeeper ensemble. The operations have the same names and semantics as in Apache's Java client.
+ *
+ * A failed operation rejects with a ZooError: KeeperError (an error code from the server), UsageError (the request was
+ * invalid and was not sent), ConnectionLostError, SessionExpiredError, AuthFailedError, CancelledError or WireError. A
+ * request that the server does not support is not sent, and rejects with UnsupportedError, which is a KeeperError.
+ *
+ * Requests issued while the client is connecting wait for the connection. When a connection is lost, all pending
+ * requests are rejected, as in Apache's client. `retrySafe` is false for those that were sent and true for those that
+ * were still queued. No request is ever sent twice.
+ *
+ * A request that is cancelled after it was sent may still take effect, but it registers no watch.
  */
 export interface ZooKeeper {
   readonly state: ClientState;
   readonly sessionId: bigint;
-  /** The session password, for another handle on the same session. */
+  /** The session password, which another client needs in order to resume this session. */
   readonly sessionPassword: Uint8Array;
-  /** Negotiated, ms; 0 before the first connection. */
+  /** The negotiated session timeout, or 0 before the first connection. */
   readonly sessionTimeoutMs: number;
   readonly server: ServerAddress | null;
   readonly servers: readonly ServerAddress[];
   readonly chroot: string;
-  /** The highest zxid of a reply. */
+  /** The highest zxid seen in any reply. */
   readonly lastZxid: bigint;
-  /** Also tells why attempts to connect fail, each reason once: from `connecting` to `connecting`. */
+  /**
+   * Emits state changes. A failed connection attempt is emitted as a change from `connecting` to `connecting`, once for
+   * each distinct reason.
+   */
   readonly stateChanges: Event<StateChange>;
-  /** Pings are left out. */
+  /** Emits a record for every completed request except pings. */
   readonly requests: Event<RequestRecord>;
-  /** Every watch event, whichever watcher it belongs to; told right after its watchers, as the same object. */
+  /** Emits every watch event, immediately after its watchers have been called with the same event object. */
   readonly watchEvents: Event<WatchedEvent>;
-  /** Sent and unanswered, and waiting to be sent. */
+  /** The current numbers of outstanding requests, queued requests and registered watchers. */
   readonly load: { readonly inFlight: number; readonly queued: number; readonly watches: number };
 
   /**
-   * What is known so far about the current server. The product and its traits are known from the handshake; most
-   * features are `unknown` until `identifyServer` or a request has needed them. A new connection starts from scratch.
+   * The known capabilities of the current server. The handshake reveals the product and its traits. Most features are
+   * `unknown` until `identifyServer` or a request needs them. Every new connection resets this value.
    */
   readonly capabilities: ServerCapabilities;
   /**
@@ -182,42 +204,49 @@ export interface ZooKeeper {
    */
   identifyServer(): Promise<ServerCapabilities>;
 
-  /** Resolves when connected; rejects when the session ended or the signal came. */
+  /** Resolves once the client is connected. Rejects if the session ends or the signal is aborted first. */
   ready(options?: CallOptions): Promise<void>;
 
-  /** Uses create2, createContainer or createTTL as the mode asks. Without create2 it sends create and then exists. */
+  /**
+   * Sends create2, createContainer or createTTL, depending on the mode. On a server without create2, it sends create
+   * followed by exists.
+   */
   create(path: string, data: Uint8Array | null, options?: CreateOptions): Promise<WithStat & { readonly path: string }>;
-  /** @param version -1 for any */
+  /** @param version The expected data version, or -1 to match any version. */
   delete(path: string, version: number, options?: CallOptions): Promise<void>;
-  /** @returns stat null where no node is */
+  /** @returns A result whose `stat` is null if the znode does not exist. */
   exists(path: string, options?: ReadOptions): Promise<{ readonly stat: Stat | null; readonly reply: ReplyInfo }>;
   getData(path: string, options?: ReadOptions): Promise<WithStat & { readonly data: Uint8Array | null }>;
   setData(path: string, data: Uint8Array | null, version: number, options?: CallOptions): Promise<WithStat>;
   getACL(path: string, options?: CallOptions): Promise<WithStat & { readonly acl: readonly Acl[] }>;
-  /** @param aversion -1 for any */
+  /** @param aversion The expected ACL version, or -1 to match any version. */
   setACL(path: string, acl: readonly Acl[], aversion: number, options?: CallOptions): Promise<WithStat>;
-  /** getChildren2 */
+  /** Lists the children of a znode with a getChildren2 request. */
   getChildren(path: string, options?: ReadOptions): Promise<WithStat & { readonly children: readonly string[] }>;
-  /** getChildren2 without decoding: `names` is the vector as it came, its count first. */
+  /** Like `getChildren`, but does not decode the names. `names` is the raw Jute vector, including its count prefix. */
   getChildrenRaw(
     path: string,
     options?: ReadOptions,
   ): Promise<WithStat & { readonly names: Uint8Array; readonly count: number }>;
   sync(path: string, options?: CallOptions): Promise<ReplyInfo>;
   /**
-   * All or nothing. When a part fails it rejects with MultiError (a KeeperError with `results` and `failedIndex`).
+   * Runs the operations atomically. If one fails, the call rejects with MultiError, a KeeperError that has `results`
+   * and `failedIndex`.
    */
   multi(
     ops: readonly MultiOp[],
     options?: CallOptions,
   ): Promise<{ readonly results: readonly MultiResult[]; readonly reply: ReplyInfo }>;
-  /** Each part succeeds or fails by itself. */
+  /** Runs several reads in one request. Each read succeeds or fails independently. */
   multiRead(
     ops: readonly MultiReadOp[],
     options?: CallOptions,
   ): Promise<{ readonly results: readonly MultiResult[]; readonly reply: ReplyInfo }>;
   addWatch(path: string, mode: AddWatchMode, watch: Watcher, options?: CallOptions): Promise<void>;
-  /** @param watch null removes every watcher of the type; @throws KeeperError NoWatcher */
+  /**
+   * @param watch The watcher to remove, or null to remove all watchers of the given type.
+   * @throws KeeperError (NoWatcher) if no watcher matches.
+   */
   removeWatches(
     path: string,
     watch: Watcher | null,
@@ -227,26 +256,36 @@ export interface ZooKeeper {
   getEphemerals(prefix: string, options?: CallOptions): Promise<readonly string[]>;
   getAllChildrenNumber(path: string, options?: CallOptions): Promise<number>;
   whoAmI(options?: CallOptions): Promise<readonly { readonly authScheme: string; readonly user: string }[]>;
-  /** getData on /zookeeper/config (/keeper/config on ClickHouse Keeper), whatever the chroot. */
+  /** Reads /zookeeper/config (/keeper/config on ClickHouse Keeper), ignoring the chroot. */
   getConfig(options?: ReadOptions): Promise<WithStat & { readonly data: Uint8Array | null }>;
-  /** Changes the members of the ensemble (3.5 and later). @returns the new configuration */
+  /**
+   * Changes the membership of the ensemble (ZooKeeper 3.5 and later).
+   *
+   * @returns The new configuration.
+   */
   reconfigure(change: ReconfigChange, options?: CallOptions): Promise<WithStat & { readonly data: Uint8Array | null }>;
   /**
-   * Takes other servers in the place of the present ones. A session whose server is none of them moves to one that is, as
-   * soon as every request has been answered.
+   * Replaces the server list. If the current server is not in the new list, the session moves to another server as soon
+   * as no requests are pending.
    *
-   * @throws UsageError NoServers when there is none
+   * @throws UsageError (NoServers) if the list is empty.
    */
   updateServerList(servers: readonly ServerAddress[]): void;
-  /** Sent now, and again on each reconnect. @throws AuthFailedError, after which the client has ended */
+  /**
+   * Sends a credential now, and again after every reconnect.
+   *
+   * @throws AuthFailedError if the server rejects the credential, which also ends the client.
+   */
   addAuth(scheme: string, auth: Uint8Array, options?: CallOptions): Promise<void>;
-  /** Closes the session on the server (waits at most its timeout) and ends the client. Never rejects. */
+  /**
+   * Closes the session on the server and ends the client. Waits no longer than the session timeout, and never rejects.
+   */
   close(): Promise<void>;
-  /** Drops the connection and takes up the session again, as after a fault of the network. */
+  /** Drops the connection and resumes the session on a new one, as after a network failure. */
   reconnect(): void;
   /** Drops the connection without closing the session, as a crash would. */
   abandon(): void;
-  /** What ended the client, if it has ended by a failure. */
+  /** The error that ended the client, or null if the client is still running or was closed normally. */
   readonly failure: ZooError | null;
 }
 

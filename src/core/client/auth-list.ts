@@ -1,6 +1,6 @@
 /**
- * Credentials: sent when they are added, and again on each new connection. Their replies carry
- * an xid of their own and stand outside of the order of the others.
+ * Stores the session's credentials, which are sent when they are added and again on every new connection. Auth replies
+ * use a reserved xid and are not ordered with other replies.
  */
 
 import { equalBytes } from '../base/bytes.ts';
@@ -16,11 +16,11 @@ export interface AuthEntry {
   readonly info: AuthInfo;
   readonly frame: Uint8Array;
   readonly waiters: Set<CallWaiter>;
-  /** Whether it was ever sent. */
+  /** Whether the credential has been sent at least once. */
   sent: boolean;
 }
 
-/** One credential on its way. */
+/** A credential that has been sent and is waiting for the server's reply. */
 export interface SentAuth {
   readonly entry: AuthEntry;
   readonly sentAtMs: number;
@@ -30,7 +30,7 @@ export class AuthList {
   readonly #entries: AuthEntry[] = [];
   readonly #sent = new Fifo<SentAuth>();
 
-  /** Keeps a credential; the same one is kept once. */
+  /** Stores a credential. Adding a duplicate returns the existing entry. */
   add(info: AuthInfo): AuthEntry {
     const known = this.#entries.find((each) => sameAuth(each.info, info));
     if (known !== undefined) return known;
@@ -40,7 +40,7 @@ export class AuthList {
     return entry;
   }
 
-  /** Forgets a credential that was never sent. */
+  /** Removes a credential that has never been sent. */
   remove(entry: AuthEntry): void {
     const index = this.#entries.indexOf(entry);
     if (index >= 0) this.#entries.splice(index, 1);
@@ -50,26 +50,30 @@ export class AuthList {
     return this.#entries;
   }
 
-  /** Counts one as sent, and gives its frame. */
+  /** Marks the credential as sent and returns the frame to write. */
   send(entry: AuthEntry, nowMs: number): Uint8Array {
     this.#sent.push({ entry, sentAtMs: nowMs });
     entry.sent = true;
     return entry.frame;
   }
 
-  /** @throws WireError when no reply is due */
+  /**
+   * Returns the credential that an incoming auth reply belongs to.
+   *
+   * @throws WireError if no auth reply is expected.
+   */
   answered(): SentAuth {
     const sent = this.#sent.shift();
     if (sent === undefined) throw new WireError('a reply to credentials that were not sent');
     return sent;
   }
 
-  /** The connection is gone; what was not confirmed is sent again on the next one. */
+  /** Forgets the outstanding auth requests. Their credentials are sent again on the next connection. */
   lost(): void {
     this.#sent.drain();
   }
 
-  /** The session is over. */
+  /** Rejects all waiting callers and discards the credentials, because the session has ended. */
   end(error: () => ZooError): void {
     this.#sent.drain();
     for (const entry of this.#entries) {

@@ -1,4 +1,4 @@
-/** How the reply of each operation becomes what the caller gets. One constant for each operation. */
+/** Defines, for each operation, how the server's reply is converted to the result that the caller receives. */
 
 import { invariant } from '../base/invariant.ts';
 import { OPEN_ACL } from '../model/acl.ts';
@@ -35,7 +35,7 @@ type Created = WithStat & { readonly path: string };
 type Data = WithStat & { readonly data: Uint8Array | null };
 type Multi = { readonly results: readonly MultiResult[]; readonly reply: ReplyInfo };
 
-/** The operations that not every server understands, by opcode. */
+/** Maps the opcodes that only some servers support to the feature that they require. */
 export const OPERATION_FEATURES: Readonly<Partial<Record<number, Feature>>> = {
   [Op.create2]: 'create2',
   [Op.createContainer]: 'containers',
@@ -51,7 +51,7 @@ export const OPERATION_FEATURES: Readonly<Partial<Record<number, Feature>>> = {
   [Op.whoAmI]: 'whoAmI',
 };
 
-/** An operation whose reply is read as its row in the table says. */
+/** Defines a call whose reply body is decoded with the operation's response codec. */
 function kind<Req, Res, Out>(
   operation: Operation<Req, Res>,
   finish: (response: Res, call: Call, reply: ReplyInfo) => Out,
@@ -62,7 +62,7 @@ function kind<Req, Res, Out>(
   return unread(operation, (reader, call, reply) => finish(response.read(reader), call, reply), recover);
 }
 
-/** One that reads the body itself, or not at all. */
+/** Defines a call whose `finish` function decodes the reply body itself, or ignores the body. */
 function unread<Req, Out>(
   { name, code, request }: Operation<Req>,
   finish: CallKind<Out>['finish'],
@@ -73,7 +73,7 @@ function unread<Req, Out>(
   return recover === undefined ? base : { ...base, recover };
 }
 
-/** The bytes of a reply lie in the socket's memory: what is given away is a copy. */
+/** Reply bytes point into the socket's reusable buffer, so they must be copied before the caller receives them. */
 const copy = (bytes: Uint8Array | null): Uint8Array | null => (bytes === null ? null : bytes.slice());
 
 const nothing = (): void => undefined;
@@ -112,7 +112,7 @@ export const GET_ACL = kind(getAcl, ({ acl, stat }, _call, reply) => ({
 }));
 export const GET_CHILDREN = kind(getChildren2, ({ children, stat }, _call, reply) => ({ children, stat, reply }));
 
-/** Walks over the names without reading them: their lengths are checked, nothing is made for them. */
+/** Validates the lengths of the child names, but does not decode them or allocate strings. */
 export const GET_CHILDREN_RAW = unread(getChildren2, (reader, _call, reply) => {
   const start = reader.offset;
   const count = reader.count(4) ?? 0;
@@ -121,7 +121,7 @@ export const GET_CHILDREN_RAW = unread(getChildren2, (reader, _call, reply) => {
     if (length < 0) throw new WireError(`a name of ${length} bytes at offset ${reader.offset - 4}`);
     reader.skip(length);
   }
-  // A null list has a count of -1 on the wire; it is handed on as the empty one that it means.
+  // A null list is encoded with a count of -1. Return it as an empty list.
   const names = count === 0 ? new Uint8Array(4) : reader.copyFrom(start);
   return { names, count, stat: StatRecord.read(reader), reply };
 });

@@ -1,4 +1,4 @@
-/** One request on its way: what was asked, how its reply is read, and who waits for it. */
+/** Represents one pending request: its frame, the decoder for its reply, and the caller that waits for the result. */
 
 import type { Feature } from '../model/capabilities.ts';
 import type { ZooError } from '../model/errors.ts';
@@ -9,31 +9,32 @@ import type { ReplyInfo, Watcher } from './api.ts';
 import type { WatchKind } from './zk-watch-manager.ts';
 
 /**
- * An operation with what the caller gets of its reply. Kept apart from the call so that a request needs no closures of
- * its own.
+ * Describes an operation and how its reply is converted to a result. All calls of an operation share this object, so a
+ * request allocates no closures.
  */
 export interface CallKind<Out, Req = unknown> extends Pick<Operation, 'name' | 'code'> {
-  /** null: the request has no body. */
+  /** The encoder of the request body, or null if the request has no body. */
   readonly request: Pick<Codec<Req>, 'write'> | null;
-  /** What a server needs to understand the operation. Absent if every server does. */
+  /** The server features that the operation requires. It is absent if every server supports the operation. */
   readonly features?: readonly Feature[];
   /**
-   * Reads the body of a reply without error.
+   * Decodes the body of a successful reply.
    *
-   * @throws WireError when it is malformed; ZooError when the body says that the request failed
+   * @throws WireError if the body is malformed.
+   * @throws ZooError if the body reports a failure.
    */
   finish(reader: JuteReader, call: Call, reply: ReplyInfo): Out;
-  /** Turns an error code into a result where that is no failure; undefined leaves it one. */
+  /** Converts an expected error code to a result. Returns undefined if the code is a real failure. */
   recover?(err: number, call: Call, reply: ReplyInfo): Out | undefined;
 }
 
-/** The watch that a request leaves when it succeeds. */
+/** The watch to register when the request succeeds. */
 export interface CallWatch {
   readonly kind: WatchKind;
   readonly watcher: Watcher;
 }
 
-/** Who waits for a call. */
+/** The promise callbacks of the caller that waits for a request. */
 export interface CallWaiter {
   resolve(value: unknown): void;
   reject(error: ZooError): void;
@@ -41,21 +42,21 @@ export interface CallWaiter {
 
 export interface CallInit {
   readonly kind: CallKind<unknown>;
-  /** As the caller gave it, for messages and the command log. */
+  /** The path as the caller passed it, for error messages and the command log. */
   readonly path: string | null;
-  /** With the chroot. */
+  /** The path including the chroot. */
   readonly serverPath: string;
   readonly chroot: string;
-  /** The whole frame; its xid is filled in when it is sent. */
+  /** The complete request frame. Its xid is filled in when the request is sent. */
   readonly frame: Uint8Array;
   readonly watch: CallWatch | null;
-  /** The paths of a multi's parts, as the caller gave them. */
+  /** The paths of the operations in a multi, as the caller passed them. */
   readonly partPaths?: readonly string[];
-  /** What this request needs in addition to the features of its kind. */
+  /** The features that this request requires in addition to those of its operation. */
   readonly features?: readonly Feature[];
 }
 
-/** Where the xid stands in a frame: behind the length. */
+/** In a request frame, the xid follows the 4-byte length prefix. */
 const XID_OFFSET = 4;
 const OPCODE_OFFSET = 8;
 const NO_FEATURES: readonly Feature[] = [];
@@ -70,12 +71,12 @@ export class Call {
   readonly partPaths: readonly string[] | null;
   frame: Uint8Array | null;
   readonly bytesOut: number;
-  /** 0 until it is sent. */
+  /** The xid is 0 until the request is sent. */
   xid = 0;
   sentAtMs = 0;
-  /** null once it is settled. */
+  /** The waiting caller, or null once the call is settled. */
   waiter: CallWaiter | null;
-  /** Stops listening to the caller's signal. */
+  /** Removes the listener from the caller's abort signal. */
   unlisten: (() => void) | null = null;
 
   constructor(init: CallInit, waiter: CallWaiter) {
@@ -96,14 +97,14 @@ export class Call {
     return this.waiter === null;
   }
 
-  /** Turns an unsent request into another operation that has the same request record. */
+  /** Changes the operation of an unsent request. Both operations must use the same request record. */
   replaceKind(kind: CallKind<unknown>): void {
     const frame = this.frame as Uint8Array;
     new DataView(frame.buffer, frame.byteOffset).setInt32(OPCODE_OFFSET, kind.code);
     this.kind = kind;
   }
 
-  /** Gives the frame out to be sent, and forgets it: nothing is sent twice. */
+  /** Writes the xid into the frame and returns the frame. The call then drops it, so it cannot be sent twice. */
   takeFrame(xid: number): Uint8Array | null {
     const frame = this.frame;
     if (frame === null) return null;

@@ -1,6 +1,6 @@
 /**
- * What is refused before anything is sent: paths, versions, sizes that no server would take, and what plain JavaScript
- * may pass that would be written as something else.
+ * Validates arguments before a request is sent. It rejects paths, versions and sizes that no server accepts, and
+ * wrongly typed values from plain JavaScript that would be encoded incorrectly.
  */
 
 import type { Acl } from '../model/acl.ts';
@@ -13,63 +13,88 @@ import type { AuthInfo, MultiOp } from './api.ts';
 
 const NO_TEXT = 'a path is a string';
 
-/** @throws UsageError BadPath */
+/** @throws UsageError (BadPath) if the path is invalid. */
 export function checkPath(path: string): void {
   const problem = typeof path === 'string' ? pathProblem(path) : NO_TEXT;
   if (problem !== null) throw new UsageError('BadPath', `${problem}: '${path}'`);
 }
 
-/** The same for a path to be created. @throws UsageError BadPath, or BadArguments for the mode */
+/**
+ * Validates the path and the mode of a create request.
+ *
+ * @throws UsageError with the code BadPath or BadArguments.
+ */
 export function checkCreatePath(path: string, mode: CreateMode): void {
   const problem = typeof path === 'string' ? createPathProblem(path, isSequential(mode)) : NO_TEXT;
   if (problem !== null) throw new UsageError('BadPath', `${problem}: '${path}'`);
   if (!Number.isInteger(mode)) throw misfit('a mode is one of CreateMode', mode);
 }
 
-/** Text in the place of bytes would be written as zeros. @throws UsageError BadArguments */
+/**
+ * Requires bytes or null, because a string would be encoded as zeros.
+ *
+ * @throws UsageError (BadArguments) for any other value.
+ */
 export function checkData(data: Uint8Array | null): void {
   if (data !== null && !isBytes(data)) throw misfit('data is a Uint8Array, such as Buffer.from(text), or null', data);
 }
 
-/** @throws UsageError BadArguments */
+/** @throws UsageError (BadArguments) if the credential is not a byte array. */
 export function checkAuth({ auth }: AuthInfo): void {
   if (!isBytes(auth)) throw misfit("credentials are a Uint8Array, such as Buffer.from('user:password')", auth);
 }
 
-/** Letters in the place of the number would be written as no permission at all. @throws UsageError BadArguments */
+/**
+ * Requires numeric permissions, because a string such as 'cdrwa' would be encoded as no permissions.
+ *
+ * @throws UsageError (BadArguments) for any other value.
+ */
 export function checkAcl(acl: readonly Acl[]): void {
   for (const { perms } of acl)
     if (!Number.isInteger(perms)) throw misfit('the perms of an ACL are a sum of Perms', perms);
 }
 
-/** @throws UsageError BadArguments */
+/** @throws UsageError (BadArguments) if the watcher is not a function. */
 export function checkWatcher(watcher: unknown): void {
   if (typeof watcher !== 'function') throw misfit('a watch is a function', watcher);
 }
 
-/** Other clients take a mode, an ACL or a watcher in this place, which would go unheeded. @throws UsageError BadArguments */
+/**
+ * Requires an options object. Other clients take a mode, an ACL or a watcher in this position, and such a value would
+ * be silently ignored.
+ *
+ * @throws UsageError (BadArguments) for any other value.
+ */
 export function checkOptions(options: object): void {
   if (typeof options !== 'object' || Array.isArray(options))
     throw misfit('options are an object, such as { mode }, { acl } or { watch }', options);
 }
 
-/** Also those of another realm, as in Jest's sandbox, where `instanceof` fails. */
+/** Also accepts a Uint8Array from another realm, such as Jest's sandbox, where `instanceof` fails. */
 function isBytes(value: unknown): boolean {
   return value instanceof Uint8Array || Object.prototype.toString.call(value) === '[object Uint8Array]';
 }
 
-/** Names the type alone: the value may be a secret. */
+/** The message includes only the type of the value, because the value may be a secret. */
 function misfit(rule: string, value: unknown): UsageError {
   return new UsageError('BadArguments', `${rule}; given: ${Array.isArray(value) ? 'array' : typeof value}`);
 }
 
-/** A version is a signed 32-bit number; -1 stands for any. @throws UsageError BadArguments */
+/**
+ * Requires a signed 32-bit integer, where -1 matches any version.
+ *
+ * @throws UsageError (BadArguments) for any other value.
+ */
 export function checkVersion(version: number): void {
   if (Number.isInteger(version) && version >= -0x8000_0000 && version <= 0x7fff_ffff) return;
   throw new UsageError('BadArguments', `a version is a whole 32-bit number, or -1 for any: ${version}`);
 }
 
-/** The time to live that a mode takes, and no other does. @throws UsageError BadTtl */
+/**
+ * Returns the validated time to live, or 0 for a mode without one.
+ *
+ * @throws UsageError (BadTtl) if a TTL mode has no valid TTL, or if another mode has a TTL.
+ */
 export function checkTtl(mode: CreateMode, ttlMs: bigint | undefined): bigint {
   if (!isTtl(mode)) {
     if (ttlMs !== undefined) throw new UsageError('BadTtl', 'only a node of a TTL mode has a time to live');
@@ -81,7 +106,11 @@ export function checkTtl(mode: CreateMode, ttlMs: bigint | undefined): bigint {
   return ttlMs;
 }
 
-/** The same for a multi's parts. @throws UsageError BadPath or BadArguments */
+/**
+ * Validates every operation of a multi.
+ *
+ * @throws UsageError with the code BadPath or BadArguments.
+ */
 export function checkParts(ops: readonly MultiOp[]): void {
   for (const op of ops) {
     if (op.type === Op.delete || op.type === Op.setData || op.type === Op.check) {
@@ -95,7 +124,7 @@ export function checkParts(ops: readonly MultiOp[]): void {
   }
 }
 
-/** What the server would answer to a watch that this client does not hold. */
+/** Creates the error that the server would return for a watch that this client has not registered. */
 export function noWatcher(path: string): KeeperError {
   return new KeeperError(ErrorCode.NoWatcher, path);
 }

@@ -1,28 +1,34 @@
-/** Paths as the caller sees them, and as the server does: with the chroot in front. */
+/** Converts between client paths and server paths. A server path has the chroot as its prefix. */
 
 import { Op } from '../wire/operations.ts';
 import type { MultiOp, MultiReadOp, MultiResult } from '../wire/operations/multi.ts';
 
-/** The server's path. @param chroot empty, or a path */
+/**
+ * Converts a client path to a server path.
+ *
+ * @param chroot The chroot path, or an empty string if there is none.
+ */
 export function withChroot(chroot: string, path: string): string {
   if (chroot === '') return path;
   return path === '/' ? chroot : chroot + path;
 }
 
-/** The caller's path; one that lies outside of the chroot (the configuration node) stays as it is. */
+/**
+ * Converts a server path to a client path. A path outside the chroot, such as the config znode, is returned unchanged.
+ */
 export function withoutChroot(chroot: string, path: string): string {
   if (chroot === '' || !path.startsWith(chroot)) return path;
   if (path.length === chroot.length) return '/';
   return path[chroot.length] === '/' ? path.slice(chroot.length) : path;
 }
 
-/** The same for the parts of a multi. */
+/** Adds the chroot to the path of every operation in a multi. */
 export function opsWithChroot<Op extends MultiOp | MultiReadOp>(chroot: string, ops: readonly Op[]): readonly Op[] {
   if (chroot === '') return ops;
   return ops.map((op) => ({ ...op, request: { ...op.request, path: withChroot(chroot, op.request.path) } }));
 }
 
-/** The same for the results of a multi. */
+/** Removes the chroot from the paths in the results of a multi. */
 export function resultsWithoutChroot(chroot: string, results: readonly MultiResult[]): readonly MultiResult[] {
   if (chroot === '') return results;
   return results.map((result) =>

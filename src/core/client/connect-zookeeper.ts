@@ -1,4 +1,4 @@
-/** The entry of the client: options in, a session to an ensemble out. */
+/** The entry point of the client. */
 
 import { UsageError } from '../model/errors.ts';
 import { JUTE_MAX_BUFFER_DEFAULT } from '../wire/framing.ts';
@@ -9,9 +9,11 @@ import { Engine } from './engine.ts';
 import { ZooKeeperClient } from './zookeeper-client.ts';
 
 /**
- * Opens a session: begins to connect at once and returns without waiting. Requests may be issued right away.
+ * Creates a client that starts connecting immediately. Returns without waiting for the connection, and requests may be
+ * issued right away.
  *
- * @throws UsageError BadConnectString, BadOptions for a number out of range, BadArguments for credentials that are no bytes
+ * @throws UsageError with the code BadConnectString, BadOptions (a number is out of range) or BadArguments (a
+ *   credential is not a byte array).
  */
 export function connectZooKeeper(options: ClientOptions): ZooKeeper {
   const target = parseConnectString(options.connectString);

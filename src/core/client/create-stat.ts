@@ -1,4 +1,4 @@
-/** The stat of a new znode on a server without create2, whose reply to `create` contains only the path. */
+/** Reconstructs the stat of a new znode on a server without create2. The reply to `create` contains only the path. */
 
 import { isEphemeral, type CreateMode } from '../model/create-mode.ts';
 import type { Stat } from '../model/stat.ts';
@@ -12,8 +12,8 @@ export interface CreatedZnode {
 }
 
 /**
- * Returns the stat at the moment of creation, even if another client has changed the znode since. Only the creation
- * time has to be read. If that read fails, the time of the reply replaces it, because the create itself succeeded.
+ * Returns the stat as of the znode's creation, even if another client has changed the znode since. Only the creation
+ * time has to be read. If that read fails, the time of the reply is used instead, because the create itself succeeded.
  */
 export async function readCreationStat(client: ZooKeeper, znode: CreatedZnode, options: CallOptions): Promise<Stat> {
   const { path, reply, mode, dataLength } = znode;

@@ -1,7 +1,7 @@
 /**
- * Hands events to listeners in one order with the promises of replies: each in a turn of its own, as a promise's
- * continuation runs, so that whoever awaits an earlier reply goes on first, and an event for a change is told
- * before a later reply that shows it.
+ * Delivers events to listeners in order with the promises of replies. Each event runs in its own microtask, like a
+ * promise continuation. So code that awaits an earlier reply resumes first, and a watch event arrives before any later
+ * reply that reflects the change.
  */
 
 import type { Event } from '../base/emitter.ts';
@@ -16,17 +16,17 @@ export class Deliveries {
     this.#logger = logger;
   }
 
-  /** Calls `tell` after everything that was settled or pushed before. What it throws is logged and goes no further. */
+  /** Runs the callback after all previously settled promises and queued callbacks. Exceptions are caught and logged. */
   push(tell: () => void): void {
     void RESOLVED.then(() => this.guard(tell));
   }
 
-  /** The same event, for listeners of whom one that throws must not keep it from the others. */
+  /** Wraps an event so that an exception in one listener does not prevent the other listeners from running. */
   guarded<T>(event: Event<T>): Event<T> {
     return { on: (listener) => event.on((value) => this.guard(() => listener(value))) };
   }
 
-  /** Calls `tell` now; what it throws is logged and goes no further. */
+  /** Runs the callback immediately. Exceptions are caught and logged. */
   guard(tell: () => void): void {
     try {
       tell();

@@ -1,6 +1,6 @@
 /**
- * Joins the session (what to do), the link (a socket) and the exchange (requests and replies).
- * Carries out the session's effects in their order; decides nothing itself.
+ * Connects the session state machine, the server connection and the request pipeline. The session makes all decisions,
+ * and the engine applies the resulting effects in order.
  */
 
 import type { Clock } from '../base/clock.ts';
@@ -58,7 +58,7 @@ export class Engine {
   readonly #clock: Clock;
   readonly #transport: ClientOptions['transport'];
   readonly #search: WritableSearch;
-  /** Who waits for a connection, and who for the end. */
+  /** The callers that wait for a connection, and the callers that wait for the client to end. */
   readonly #ready = new Waiters();
   readonly #ended = new Waiters();
   readonly #logins: Logins | null;
@@ -130,12 +130,12 @@ export class Engine {
     return this.#failure;
   }
 
-  /** Begins to connect. */
+  /** Starts the first connection attempt. */
   start(): void {
     this.#step({ kind: 'tick' });
   }
 
-  /** Queues a call, or rejects it when the client has ended or the signal came. */
+  /** Queues a call, or rejects it if the client has ended or the signal is aborted. */
   submit(call: Call, signal: CallOptions['signal']): void {
     if (this.#closing || isEnded(this.session.phase)) {
       call.reject(this.#endError());
@@ -155,7 +155,7 @@ export class Engine {
     if (isServing(this.session.phase)) this.#flusher.soon();
   }
 
-  /** Sends a credential now and on each new connection. */
+  /** Sends a credential now and on every new connection. */
   addAuth(info: AuthInfo, waiter: CallWaiter): void {
     if (this.#closing || isEnded(this.session.phase)) {
       waiter.reject(this.#endError());
@@ -167,7 +167,7 @@ export class Engine {
     if (this.exchange.sendAuth(entry)) this.session.sent(this.#clock.monotonicMs());
   }
 
-  /** The caller no longer waits; a credential that was sent stays, one that never was is forgotten. */
+  /** Cancels a caller's wait for addAuth. The credential is kept if it has been sent, and discarded otherwise. */
   cancelAuth(waiter: CallWaiter): void {
     const entry = this.exchange.auth.entries.find((each) => each.waiters.has(waiter));
     if (entry === undefined) return;
@@ -176,29 +176,29 @@ export class Engine {
     if (!entry.sent && entry.waiters.size === 0) this.exchange.auth.remove(entry);
   }
 
-  /** Takes other servers in the place of the present ones (ZooKeeper.updateServerList). */
+  /** Replaces the server list (ZooKeeper.updateServerList). */
   updateServers(servers: readonly ServerAddress[]): void {
     this.#step({ kind: 'servers', servers });
     if (this.session.phase === 'connectedReadOnly') this.#search.start(this.session.servers);
     this.#leaveWhenIdle();
   }
 
-  /** Whether requests are sent at once. */
+  /** Whether the client has a connection on which it can send requests. */
   get connected(): boolean {
     return isServing(this.session.phase);
   }
 
-  /** Registers what is watched at a path once more. @param path the server's */
+  /** Registers the watches on one znode with the server again. The path includes the chroot. */
   watchAgain(path: string): void {
     for (const call of renewalCalls(this.#renewal, this.exchange.watches.at(path))) this.submit(call, undefined);
   }
 
-  /** Calls a listener in order with replies and events. */
+  /** Calls a listener in order with replies and watch events. */
   tell(listener: () => void): void {
     this.deliveries.push(listener);
   }
 
-  /** Resolves once connected. */
+  /** Resolves once the client is connected. */
   whenReady(options: CallOptions): Promise<void> {
     if (isServing(this.session.phase) && !this.#closing) return RESOLVED;
     if (this.#closing || isEnded(this.session.phase)) return Promise.reject(this.#endError());
@@ -217,13 +217,13 @@ export class Engine {
     return ended;
   }
 
-  /** Drops the connection and ends the client; the session lives on until it expires. */
+  /** Drops the connection and ends the client. The session stays alive on the server until it expires. */
   abandon(): void {
     this.#closing = true;
     this.#step({ kind: 'abandon' });
   }
 
-  /** The connection is over; the session looks for another one. */
+  /** Discards the current connection and lets the session reconnect. */
   loseLink(reason: string): void {
     this.#drop();
     this.#step({ kind: 'lost', reason });
@@ -297,7 +297,7 @@ export class Engine {
     this.#step(end);
   }
 
-  /** Credentials first, so that watches are judged by them; then watches, so that no later reply overtakes an event. */
+  /** Sends credentials first, as watches are checked against them, then watches, so that events precede replies. */
   #attach(): void {
     const link = this.#link as Link;
     this.exchange.attach(link.server, (bytes) => link.write(bytes));
@@ -308,7 +308,7 @@ export class Engine {
     this.#flush();
   }
 
-  /** Apache's client goes at once, and what is under way is lost. */
+  /** Leaves a removed server once no requests are pending. Apache's client leaves immediately and loses them. */
   #leaveWhenIdle(): void {
     const { inFlight, queued } = this.exchange.pending;
     if (this.session.leaves && isServing(this.session.phase) && inFlight + queued === 0) this.#step({ kind: 'idle' });
@@ -339,7 +339,7 @@ export class Engine {
       () => new ConnectionLostError(`the connection was lost before the reply came: ${lost.reason}`, true),
     );
     if (!lost.unsent) return;
-    // As Apache's client does: a request must not take effect after an earlier one of the same caller was lost.
+    // As in Apache's client, a request must not take effect after an earlier request was lost.
     this.exchange.loseQueued(() =>
       isEnded(this.session.phase)
         ? this.#endError()

@@ -1,10 +1,9 @@
 /**
- * Requests out, replies and events in, over whichever connection there is. In go calls and the payloads of frames,
- * out come bytes to send, settled calls and fired watches. It knows nothing of sockets and time limits.
+ * Sends requests and processes replies and watch events on the current connection. It does not deal with sockets or
+ * timeouts.
  *
- * Must hold: every call is settled exactly once; none is sent twice; replies answer calls in the order in which
- * these were sent; a watch stands in the registry before its reply is told, and an event takes it out before any
- * later reply is told.
+ * Every call is settled exactly once and is sent at most once. Replies are matched to calls in send order. A watch is
+ * registered before its reply is delivered, and a triggered watch is removed before any later reply is delivered.
  */
 
 import { joinBytes } from '../base/bytes.ts';
@@ -26,7 +25,7 @@ import { requestRecord } from './request-record.ts';
 import type { ServerAddress } from './transport.ts';
 import { ZkWatchManager } from './zk-watch-manager.ts';
 
-/** Small frames are gathered up to about this many bytes: one write costs more than copying them. */
+/** Small frames are batched up to roughly this size, because an extra write costs more than copying them. */
 const WRITE_BYTES = 64 * 1024;
 
 export interface ExchangeOptions {
@@ -37,7 +36,7 @@ export interface ExchangeOptions {
   readonly deliveries: Deliveries;
 }
 
-/** What a frame told about the session. */
+/** The effect of a received frame on the session. */
 export type Told = 'nothing' | 'authRefused';
 
 export class Exchange {
@@ -51,7 +50,7 @@ export class Exchange {
   #server: ServerAddress | null = null;
   #nowMs = 0;
   #wallMs = 0;
-  /** The highest zxid of a reply. */
+  /** The highest zxid seen in any reply. */
   lastZxid = 0n;
 
   constructor(options: ExchangeOptions) {
@@ -59,22 +58,26 @@ export class Exchange {
     this.pending = new PendingCalls(options.limits);
   }
 
-  /** Waits in the queue from now on. @throws UsageError QueueFull */
+  /**
+   * Adds a call to the send queue.
+   *
+   * @throws UsageError (QueueFull) if the queue is at its limit.
+   */
   add(call: Call): void {
     this.pending.add(call);
   }
 
-  /** A connection is there: from now on calls are sent through it. */
+  /** Starts sending calls through a newly established connection. */
   attach(server: ServerAddress, send: (bytes: Uint8Array) => void): void {
     this.#server = server;
     this.#send = send;
   }
 
   /**
-   * Sends what may be sent, several requests in one write.
+   * Sends queued requests up to the in-flight limit, batching several into one write.
    *
-   * @param admit decides whether a call that needs a feature may be sent
-   * @returns the first call that was not admitted, which stays at the head of the queue
+   * @param admit Decides whether a call that requires a server feature may be sent.
+   * @returns The first call that was not admitted, which stays at the head of the queue, or null.
    */
   flush(nowMs: number, admit: (call: Call) => boolean): Call | null {
     const send = this.#send;
@@ -105,26 +108,30 @@ export class Exchange {
     this.#record(call, 0, null, error.message, null);
   }
 
-  /** Sends one of the client's own requests, past the queue and its limits. */
+  /** Sends an internal request immediately, bypassing the queue and its limits. */
   sendNow(call: Call): void {
     call.sentAtMs = this.#options.clock.monotonicMs();
     this.#send?.(this.pending.takeNow(call));
   }
 
-  /** Sends a credential, if there is a connection. @returns whether it was sent */
+  /** Sends a credential if there is a connection, and returns whether it was sent. */
   sendAuth(entry: AuthEntry): boolean {
     if (this.#send === null) return false;
     this.#send(this.auth.send(entry, this.#options.clock.monotonicMs()));
     return true;
   }
 
-  /** A chunk is about to be read: its replies all came now. */
+  /** Records the arrival time of a chunk, which applies to all replies in that chunk. */
   heard(nowMs: number): void {
     this.#nowMs = nowMs;
     this.#wallMs = this.#options.clock.wallMs();
   }
 
-  /** Takes the payload of one frame behind the handshake. @throws WireError when it is malformed or out of turn */
+  /**
+   * Processes the payload of one frame that arrived after the handshake.
+   *
+   * @throws WireError if the frame is malformed or out of order.
+   */
   receive(payload: Uint8Array): Told {
     const reader = new JuteReader(payload);
     const xid = reader.int();
@@ -136,7 +143,7 @@ export class Exchange {
     return 'nothing';
   }
 
-  /** Ends a call that its caller gave up. */
+  /** Rejects a call that its caller has cancelled. */
   cancel(call: Call): void {
     if (call.settled) return;
     const sent = call.xid !== 0;
@@ -147,29 +154,31 @@ export class Exchange {
     this.#record(call, 0, null, 'cancelled', null);
   }
 
-  /** The connection is gone: nothing can be sent until the next attach. */
+  /** Stops sending after a connection loss, until `attach` is called again. */
   detach(): void {
     this.#send = null;
     this.auth.lost();
   }
 
-  /** Rejects what was sent and not answered. */
+  /** Rejects all requests that have been sent and have no reply yet. */
   loseSent(error: () => ZooError): void {
     for (const call of this.pending.takeSent()) this.#lose(call, error);
   }
 
-  /** Rejects what waits to be sent. */
+  /** Rejects all requests that are waiting to be sent. */
   loseQueued(error: () => ZooError): void {
     for (const call of this.pending.takeQueued()) this.#lose(call, error);
   }
 
-  /** The session is over: every watcher is told so, once, and forgotten. */
+  /** Notifies every watcher once that the session has ended, and removes all watchers. */
   endWatches(state: KeeperState): void {
     const event: WatchedEvent = { type: EventType.None, state, path: null, zxid: null };
     for (const watcher of this.watches.takeAll()) this.#options.deliveries.push(() => watcher(event));
   }
 
-  /** The session has moved to a server without persistent watches, so each of them ends with a removal event. */
+  /**
+   * Ends every persistent watch with a removal event, because the session moved to a server that does not support them.
+   */
   endPersistentWatches(state: KeeperState): void {
     for (const { path, watcher } of this.watches.takePersistent()) {
       const type = EventType.PersistentWatchRemoved;
@@ -206,12 +215,12 @@ export class Exchange {
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       call.reject(error);
-      // A part that failed is an answer; a body that cannot be read puts the whole connection in doubt.
+      // A failed multi affects only this call, but a malformed body means that the connection cannot be trusted.
       if (error instanceof WireError) throw error;
     }
   }
 
-  /** Only a request that succeeded leaves its watch; exists also leaves one where no node is. */
+  /** Registers the watch of a successful request. An `exists` request also registers one if the znode is missing. */
   #register(call: Call, err: number): void {
     if (call.watch === null) return;
     const { kind, watcher } = call.watch;

@@ -1,6 +1,6 @@
 /**
- * Keeps requests that the server would not understand off the connection. A request that needs a feature waits at the
- * head of the queue until the server is identified, so requests keep their order.
+ * Prevents the client from sending requests that the server does not support. A request that requires a feature waits
+ * at the head of the queue until the server is identified, so requests keep their order.
  */
 
 import { UnsupportedError } from '../model/capabilities.ts';
@@ -14,10 +14,10 @@ export class FeatureGate {
   readonly #exchange: Exchange;
   readonly #identifier: ServerIdentifier;
   readonly #resume: () => void;
-  /** The request for which a probe is running. */
+  /** The request that is waiting for the running probe. */
   #waiting: Call | null = null;
 
-  /** @param resume flushes the queue again, if there still is a connection */
+  /** @param resume Flushes the queue again if the client is still connected. */
   constructor(exchange: Exchange, identifier: ServerIdentifier, resume: () => void) {
     this.#exchange = exchange;
     this.#identifier = identifier;
@@ -48,7 +48,9 @@ export class FeatureGate {
     return this.#findMissing(call) === undefined;
   };
 
-  /** A feature of unknown support is not missing: the caller asked for it, and the server is 3.5 or later. */
+  /**
+   * A feature with unknown support is not treated as missing: the caller requested it, and the server is 3.5 or later.
+   */
   #findMissing(call: Call) {
     const { features } = this.#identifier.capabilities;
     const hasFallback = call.kind === CREATE || call.kind === CREATE_WITHOUT_STAT;

@@ -1,4 +1,4 @@
-/** First in, first out, in constant time however long it is. */
+/** A first-in, first-out queue whose push and shift take amortized constant time. */
 
 const SWEEP_AT = 1_024;
 
@@ -29,7 +29,7 @@ export class Fifo<T> {
     return item;
   }
 
-  /** Everything, in order; empty afterwards. */
+  /** Removes all items and returns them in order. */
   drain(): T[] {
     const items = this.#items.slice(this.#head) as T[];
     this.#items = [];
@@ -37,7 +37,7 @@ export class Fifo<T> {
     return items;
   }
 
-  /** Keeps what the test says, in order. */
+  /** Removes the items that do not match the predicate. The remaining items keep their order. */
   keep(test: (item: T) => boolean): void {
     this.#items = this.drain().filter(test);
   }

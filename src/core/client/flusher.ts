@@ -1,15 +1,15 @@
 /**
- * Decides when waiting requests are written. A write to a socket costs as much as a dozen requests, so those of one turn
- * go together; and while the server still has many to answer, a few more wait a moment for company.
- * Must hold: a request that may be sent is held for `HOLD_MS` at most, and not at all while few are under way.
+ * Decides when queued requests are written to the socket. One write costs about as much as a dozen requests, so
+ * requests from the same tick are batched. While many requests are outstanding, a small batch also waits briefly for
+ * more. A request is delayed by at most `MAX_FLUSH_DELAY_MS`, and not at all while few requests are outstanding.
  */
 
 import type { CancelTimer, Clock } from '../base/clock.ts';
 import type { PendingCalls } from './pending.ts';
 
-/** From so many requests under way, the server has work for the time that others are held. */
+/** With this many outstanding requests, the server stays busy while new requests are delayed. */
 export const BUSY_FROM = 16;
-/** Those that are held go when they amount to this share of those under way. */
+/** Delayed requests are flushed once their number reaches this fraction of the outstanding requests. */
 const WORTH_SHARE = 1 / 3;
 export const HOLD_MS = 1;
 
@@ -22,21 +22,21 @@ export class Flusher {
   #due = false;
   #cancelHold: CancelTimer | null = null;
 
-  /** @param flush writes what may be sent, if there is a connection */
+  /** @param flush Writes the sendable requests if there is a connection. */
   constructor(pending: PendingCalls, clock: Clock, flush: () => void) {
     this.#pending = pending;
     this.#clock = clock;
     this.#flush = flush;
   }
 
-  /** A request was queued: it is looked at with the others of this turn. */
+  /** Schedules a flush in a microtask, so that all requests queued in this tick are considered together. */
   soon(): void {
     if (this.#due) return;
     this.#due = true;
     void RESOLVED.then(() => this.ifWorthIt());
   }
 
-  /** Writes what may be sent, or holds it. */
+  /** Writes the sendable requests, or delays them if the server is busy and the batch is small. */
   ifWorthIt(): void {
     this.#due = false;
     const { inFlight, sendable } = this.#pending;
@@ -45,18 +45,18 @@ export class Flusher {
     else this.#cancelHold ??= this.#clock.after(HOLD_MS, () => this.now());
   }
 
-  /** Writes what may be sent. */
+  /** Writes the sendable requests immediately. */
   now(): void {
     this.stop();
     this.#flush();
   }
 
-  /** Writes what is held, if anything is. */
+  /** Writes the delayed requests, if there are any. */
   release(): void {
     if (this.#cancelHold !== null) this.now();
   }
 
-  /** Ends the holding, and writes nothing. */
+  /** Cancels a delayed flush without writing anything. */
   stop(): void {
     this.#cancelHold?.();
     this.#cancelHold = null;

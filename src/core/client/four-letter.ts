@@ -1,4 +1,4 @@
-/** Four-letter words: a server's state without a session (admin commands on the client port). */
+/** Sends four-letter commands, which query a server's state on the client port without a session. */
 
 import { concatBytes } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
@@ -9,20 +9,22 @@ import { ask, type OneShotOptions } from './one-shot.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
 const TIMEOUT_MS_DEFAULT = 3_000;
-/** `dump` and `wchp` of a busy server are long. */
+/** The limit is generous because `dump` and `wchp` return long responses on a busy server. */
 export const BYTES_MAX_DEFAULT = 8 * 1024 * 1024;
 
 export interface FourLetterOptions extends Partial<OneShotOptions> {
-  /** A longer answer is refused. */
+  /** The maximum size of the response. A longer response is rejected. */
   readonly bytesMax?: number | undefined;
 }
 
 /**
- * Sends a word and gives the whole answer, which ends where the server closes the connection.
+ * Sends a four-letter command and returns the whole response, which ends when the server closes the connection.
  *
- * @param word such as `srvr`, `mntr`, `isro`
- * @throws ConnectionLostError, whose retrySafe is true when no connection was made; WireError when the answer is too
- *   long; CancelledError; UsageError BadWord
+ * @param command A command such as `srvr`, `mntr` or `isro`.
+ * @throws ConnectionLostError if the connection fails. Its `retrySafe` is true if no connection was established.
+ * @throws WireError if the response is too long.
+ * @throws UsageError (BadWord) if the command is not four lowercase letters.
+ * @throws CancelledError if the signal is aborted.
  */
 export function fourLetterWord(
   transport: Transport,

@@ -1,4 +1,4 @@
-/** The answer to the handshake, which may also be a refusal that looks like the reply to a request. */
+/** Decodes the server's handshake response. A rejection may arrive in the form of an ordinary reply header. */
 
 import type { ServerProduct } from '../model/capabilities.ts';
 import { errorText } from '../model/error-code.ts';
@@ -8,18 +8,18 @@ import { ReplyHeader } from '../wire/records/headers.ts';
 
 export type HandshakeAnswer =
   | { readonly kind: 'welcome'; readonly response: ConnectResponse; readonly product: ServerProduct }
-  /** @property reason one clause, for a person */
+  /** @property reason A short, human-readable explanation. */
   | { readonly kind: 'refused'; readonly reason: string };
 
 const HEADER_BYTES = 16;
-/** ClickHouse Keeper refuses a session with this protocol version (KeeperTCPHandler::sendHandshake). */
+/** ClickHouse Keeper sends this protocol version to reject a session (KeeperTCPHandler::sendHandshake). */
 const KEEPER_REJECTION = 42;
 
 /**
- * Reads the first frame. A read-only server without local sessions answers with a lone reply header
- * (NotReadOnly), as seen on Apache 3.8.0.
+ * Decodes the first frame from the server. A read-only server without local sessions sends only a reply header with the
+ * error NotReadOnly (observed on Apache 3.8.0).
  *
- * @throws WireError when it is neither
+ * @throws WireError if the frame is neither a ConnectResponse nor such a header.
  */
 export function readHandshake(payload: Uint8Array): HandshakeAnswer {
   if (payload.length === HEADER_BYTES) {

@@ -1,19 +1,18 @@
 /**
- * Which server is tried next, and after how long a wait (StaticHostProvider). In go how attempts went and
- * what the servers are, out come addresses. Must hold: servers come in turn; a wait stands after each round in which
- * none would do.
+ * Chooses the next server to try and the delay before the attempt (StaticHostProvider). Servers are tried in
+ * round-robin order, with a backoff after each round in which all attempts failed.
  */
 
 import { below, shuffled, type Random } from '../base/random.ts';
 import { isSameServer } from '../model/server-names.ts';
 import type { ServerAddress } from './transport.ts';
 
-/** The wait after a first failed round, in ms; Apache's client waits as long. */
+/** The delay after the first failed round of connection attempts. Apache's client uses the same value. */
 export const ROUND_WAIT_MS = 1_000;
-/** The longest wait, before chance is added. */
+/** The maximum delay between rounds of connection attempts, before jitter is applied. */
 export const ROUND_WAIT_MS_MAX = 5_000;
 const GROWTH = 1.25;
-/** The wait is changed by up to this share either way, so that many clients do not come back as one. */
+/** The delay varies randomly by up to this fraction, so that many clients do not reconnect at the same time. */
 const JITTER = 0.2;
 
 export interface Attempt {
@@ -22,16 +21,16 @@ export interface Attempt {
 }
 
 export class HostList {
-  /** In the order in which they are tried. */
+  /** The servers in the order in which they are tried. */
   #servers: readonly ServerAddress[];
   readonly #random: Random;
   readonly #keepOrder: boolean;
   #index = -1;
-  /** Attempts since a connection last held, or since the last wait. */
+  /** The number of attempts since the last stable connection or the last backoff. */
   #tried = 0;
   #failedRounds = 0;
 
-  /** @param keepOrder try them as they stand in the connect string */
+  /** @param keepOrder Whether to keep the order of the connect string instead of shuffling the servers. */
   constructor(servers: readonly ServerAddress[], random: Random, keepOrder: boolean) {
     this.#random = random;
     this.#keepOrder = keepOrder;
@@ -42,7 +41,7 @@ export class HostList {
     return this.#servers;
   }
 
-  /** The next server in turn. */
+  /** Returns the next server in the rotation and the delay before connecting to it. */
   next(): Attempt {
     this.#index = (this.#index + 1) % this.#servers.length;
     let delayMs = 0;
@@ -54,24 +53,24 @@ export class HostList {
     return { address: this.#servers[this.#index] as ServerAddress, delayMs };
   }
 
-  /** A connection held: the next round begins afresh, with the server behind this one. */
+  /** Resets the backoff after a stable connection. The next round starts with the server after the current one. */
   held(): void {
     this.#tried = 0;
     this.#failedRounds = 0;
   }
 
-  /** This server is tried out of turn; the next one in turn is the one behind it. */
+  /** Moves the rotation to the given server, so that `next` returns the server after it. */
   choose(address: ServerAddress): void {
     const index = this.#servers.findIndex((server) => isSameServer(server, address));
     if (index >= 0) this.#index = index;
   }
 
   /**
-   * Takes other servers in the place of these. Apache's client also moves to a new one by chance, so that each server has
-   * its share of clients; here that would end sessions that are a server's own, for nobody's good.
+   * Replaces the server list. Apache's client may also move to a random new server to balance the load. This client
+   * does not, because moving would end a local session without any benefit.
    *
-   * @param current the server that the client is on, or would try next
-   * @returns whether it is none of them
+   * @param current The server that the client is connected to or would try next.
+   * @returns Whether `current` is missing from the new list.
    */
   update(servers: readonly ServerAddress[], current: ServerAddress): boolean {
     this.#servers = this.#ordered(servers);

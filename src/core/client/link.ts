@@ -1,7 +1,7 @@
 /**
- * One connection to one server: the socket's chunks become frames. The first frame must be short, so that a peer
- * that does not speak ZooKeeper is found out at once; those behind it may be as long as replies are.
- * Must hold: after close() nothing is reported.
+ * A connection to one server that splits the incoming bytes into frames. The first frame has a small size limit, so
+ * that a peer that does not speak the ZooKeeper protocol is detected immediately. No events are emitted after
+ * `close()`.
  */
 
 import { WireError } from '../model/errors.ts';
@@ -9,24 +9,28 @@ import { FrameDecoder } from '../wire/framing.ts';
 import { formatServer } from './connect-string.ts';
 import type { Connection, ServerAddress, Transport } from './transport.ts';
 
-/** A handshake's answer has 36 or 37 bytes. */
+/** A valid handshake response has 36 or 37 bytes. */
 export const FIRST_FRAME_BYTES_MAX = 1_024;
-/** Five million names of 40 letters: what is longer would only fill the memory. */
+/** This limit fits five million child names of 40 characters each. A longer reply would only exhaust memory. */
 export const REPLY_BYTES_MAX = 256 * 1024 * 1024;
-/** The first byte of a TLS alert and of a TLS handshake record; a major version of 3 follows. */
+/** The first bytes of a TLS alert record and a TLS handshake record. Both are followed by the major version 3. */
 const TLS_RECORD_TYPES: readonly number[] = [0x15, 0x16];
 
 export interface LinkEvents {
   onOpen(): void;
-  /** Whether the way to the server waits for something that has time limits of its own. */
+  /** Called when the tunnel starts or stops waiting for a step that has its own timeout, such as a login. */
   onWaits(waits: boolean): void;
-  /** A chunk is about to be read. */
+  /** Called before the frames of a received chunk are processed. */
   onHeard(): void;
-  /** The payload is only valid within the call. @throws WireError when it is malformed: the link is given up */
+  /**
+   * Called for each frame. The payload is valid only during the call.
+   *
+   * @throws WireError if the frame is malformed, which closes the connection.
+   */
   onFrame(payload: Uint8Array): void;
-  /** All frames of a chunk were read. */
+  /** Called after all frames of a received chunk have been processed. */
   onPause(): void;
-  /** The connection is gone: it ended, could not be made, or was given up because of what came. */
+  /** Called when the connection has ended, could not be established, or was closed because of a protocol error. */
   onGone(reason: string): void;
 }
 
@@ -62,7 +66,7 @@ export class Link {
     });
   }
 
-  /** The handshake was answered: replies follow. */
+  /** Raises the frame size limit, because ordinary replies follow the handshake. */
   greeted(): void {
     this.#greeted = true;
     this.#decoder.limit = REPLY_BYTES_MAX;
@@ -99,7 +103,7 @@ export class Link {
   }
 }
 
-/** One sentence about a peer whose first bytes are no answer to the handshake. */
+/** Returns an error message for a peer whose first bytes are not a valid handshake response. */
 export function notZooKeeper(server: string, problem: string, bytes: Uint8Array): string {
   const tls = TLS_RECORD_TYPES.includes(bytes[0] ?? 0) && bytes[1] === 3;
   return `${server} does not speak ZooKeeper (${tls ? 'it seems to expect TLS' : problem})`;

@@ -1,6 +1,6 @@
 /**
- * The SASL logins of one session, one on each of its connections, in frames. Must hold: what a mechanism finds after its
- * connection has gone counts for nothing.
+ * Runs the SASL login on each connection of a session. A step that the mechanism completes after its connection has
+ * closed is ignored.
  */
 
 import { ErrorCode, errorText } from '../model/error-code.ts';
@@ -14,7 +14,7 @@ import type { SaslExchange, SaslLogin, SaslStep } from './sasl.ts';
 import type { SessionInput } from './session.ts';
 import type { ServerAddress } from './transport.ts';
 
-/** What a login comes to for its session. */
+/** The result of a SASL login, as an input for the session state machine. */
 export type LoginEnd = Extract<SessionInput, { kind: 'loggedIn' | 'authRefused' | 'lost' }>;
 
 interface Attempt {
@@ -25,12 +25,12 @@ interface Attempt {
   awaitsReply: boolean;
 }
 
-/** Carries tokens between a mechanism and the servers, and decides whether a refusal ends the session. */
+/** Passes tokens between the SASL mechanism and the server, and decides whether a rejection ends the session. */
 export class Logins {
   readonly #login: SaslLogin;
   readonly #write: (frame: Uint8Array) => void;
   readonly #onEnd: (end: LoginEnd) => void;
-  /** Since the last login that was taken. */
+  /** The servers that have rejected the login since the last successful one. */
   readonly #refusedBy = new Set<string>();
   #hasLoggedIn = false;
   #attempt: Attempt | null = null;
@@ -41,7 +41,7 @@ export class Logins {
     this.#onEnd = onEnd;
   }
 
-  /** @param serverCount how many the session may go to */
+  /** @param serverCount The number of servers that the session can connect to. */
   begin(server: ServerAddress, serverCount: number): void {
     const attempt = {
       exchange: this.#login.begin(server),
@@ -54,7 +54,11 @@ export class Logins {
     this.#follow(attempt, attempt.exchange.first());
   }
 
-  /** Takes the payload of the answer. @throws WireError when it is none */
+  /**
+   * Processes the server's reply to a SASL token.
+   *
+   * @throws WireError if the payload is not the expected reply.
+   */
   receive(payload: Uint8Array): void {
     const attempt = this.#attempt;
     const reader = new JuteReader(payload);
@@ -62,7 +66,7 @@ export class Logins {
     if (attempt?.awaitsReply !== true || xid !== attempt.xid)
       throw new WireError(`a reply to request ${xid} during the login`);
     attempt.awaitsReply = false;
-    // The payload lies in the socket's memory, and a login may take its time.
+    // Copy the token, because the payload points into the socket's buffer and the login step may be asynchronous.
     if (err === ErrorCode.Ok)
       this.#follow(attempt, attempt.exchange.next(SaslToken.read(reader).token?.slice() ?? null));
     else if (err === ErrorCode.AuthFailed || err === ErrorCode.SessionClosedRequireSaslAuth)
@@ -74,7 +78,7 @@ export class Logins {
       });
   }
 
-  /** Gives up the login that is under way, if there is one. */
+  /** Aborts the login in progress, if there is one. */
   stop(): void {
     this.#attempt?.exchange.close?.();
     this.#attempt = null;
@@ -104,7 +108,10 @@ export class Logins {
     return { kind: 'loggedIn' };
   }
 
-  /** Each server gets one try. Only a session that has stood waits for better times: a new one says at once what is wrong. */
+  /**
+   * Decides whether to retry a rejected login. Each server is tried once. Only a session that has logged in before
+   * retries later; a new session reports the failure immediately.
+   */
   #refused({ server, serverCount }: Attempt, { reason, retry }: Extract<SaslStep, { kind: 'refused' }>): LoginEnd {
     const triesAnother =
       retry === 'elsewhere' && !this.#refusedBy.has(server) && this.#refusedBy.size + 1 < serverCount;

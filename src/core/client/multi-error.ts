@@ -1,12 +1,12 @@
-/** A multi that failed: nothing of it was carried out. */
+/** The error of a failed multi. None of its operations were applied. */
 
 import { KeeperError } from '../model/errors.ts';
 import type { MultiResult } from './api.ts';
 
-/** The server's code is that of the part that failed; the others say 0 (before it) or -2 (behind it). */
+/** The error code is that of the failed operation. In `results`, earlier operations have code 0 and later ones -2. */
 export class MultiError extends KeeperError {
   readonly results: readonly MultiResult[];
-  /** Which part failed, counted from 0. */
+  /** The zero-based index of the operation that failed. */
   readonly failedIndex: number;
 
   constructor(number: number, path: string | null, results: readonly MultiResult[], failedIndex: number) {

@@ -1,4 +1,4 @@
-/** One connection that is opened for one question and closed with its answer, in bounded time. */
+/** Opens a short-lived connection for a single request and its response, with a timeout. */
 
 import type { Clock } from '../base/clock.ts';
 import { onCancel, type CancelSignal } from '../base/signal.ts';
@@ -7,16 +7,16 @@ import { formatServer } from './connect-string.ts';
 import type { Connection, ServerAddress, Transport } from './transport.ts';
 
 export interface OneShotOptions {
-  /** For connecting and the answer together, in ms; what the way waits for does not count. */
+  /** The total timeout for connecting and receiving the response. Time spent waiting for a tunnel does not count. */
   readonly timeoutMs: number;
   readonly signal?: CancelSignal | undefined;
 }
 
-/** What a question does with its connection; it ends with the first succeed() or fail(). */
+/** The event handlers of a one-shot request. The request ends with the first call to `succeed` or `fail`. */
 export interface Question {
   opened?(): void;
   data?(chunk: Uint8Array): void;
-  /** The server ended the connection. Without this, that is a failure. */
+  /** Called when the server closes the connection. If this handler is absent, the request fails at that point. */
   ended?(reason: string | null): void;
 }
 
@@ -27,9 +27,10 @@ export interface QuestionControls<T> {
 }
 
 /**
- * Opens a connection, lets the question run, and closes it whatever happens.
+ * Opens a connection, runs one request on it, and always closes the connection afterwards.
  *
- * @throws ConnectionLostError (retrySafe when no connection was made), CancelledError, or what the question fails with
+ * @throws ConnectionLostError if the connection fails. Its `retrySafe` is true if no connection was established.
+ * @throws CancelledError if the signal is aborted. Errors that a handler passes to `fail` are thrown as well.
  */
 export function ask<T>(
   transport: Transport,

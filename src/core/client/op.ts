@@ -1,4 +1,4 @@
-/** The parts of a `multi`, as Apache's `Op` makes them. */
+/** Factory functions for the operations of a `multi`, modelled on Apache's `Op` class. */
 
 import type { MultiOp } from './api.ts';
 import { checkOptions } from './checks.ts';
@@ -6,7 +6,7 @@ import { OPEN_ACL, type Acl } from '../model/acl.ts';
 import { CreateMode } from '../model/create-mode.ts';
 
 interface CreateOpOptions {
-  /** Without a time to live. Default PERSISTENT. */
+  /** The create mode, which cannot be a container or TTL mode. Defaults to PERSISTENT. */
   readonly mode?: Exclude<CreateMode, 4 | 5 | 6>;
   readonly acl?: readonly Acl[];
 }
@@ -17,9 +17,9 @@ export const Op = {
     const { mode = CreateMode.PERSISTENT, acl = OPEN_ACL } = options;
     return { type: 1, request: { path, data, acl: [...acl], flags: mode } };
   },
-  /** @param version -1 for any */
+  /** @param version The expected data version, or -1 to match any version. */
   delete: (path: string, version: number): MultiOp => ({ type: 2, request: { path, version } }),
-  /** @param version -1 for any */
+  /** @param version The expected data version, or -1 to match any version. */
   setData: (path: string, data: Uint8Array | null, version: number): MultiOp => ({
     type: 5,
     request: { path, data, version },

@@ -1,4 +1,4 @@
-/** The requests that the client makes by itself: watches registered again, reads of system znodes, and closeSession. */
+/** Builds the requests that the client sends on its own: watch renewal, reads of system znodes, and closeSession. */
 
 import type { Logger } from '../base/logger.ts';
 import { isAnswer } from '../model/errors.ts';
@@ -17,7 +17,10 @@ export interface RenewalDeps {
   readonly logger: Logger;
 }
 
-/** setWatches for everything that is watched; setWatches2 only where a persistent watch is: servers before 3.6 do not know it. */
+/**
+ * Creates the setWatches requests for the given watches. setWatches2 is used only for persistent watches, because
+ * servers before 3.6 do not support it.
+ */
 export function renewalCalls({ exchange, requestBytesMax, logger }: RenewalDeps, watches: Watched): Call[] {
   const bytesMax = Math.min(RENEWAL_BYTES_MAX, requestBytesMax - 64);
   return renewalBatches(watches, exchange.lastZxid, bytesMax).map(({ persistent, request }) => {
@@ -35,8 +38,8 @@ export function renewalCalls({ exchange, requestBytesMax, logger }: RenewalDeps,
 /**
  * Registers all watches on a new connection.
  *
- * @param mayBeOldServer whether the persistent watches have to wait in the queue until the server is identified
- * @returns the calls to add to the queue
+ * @param mayBeOldServer Whether the persistent watches must wait in the queue until the server is identified.
+ * @returns The calls to add to the queue.
  */
 export function renewWatches(deps: RenewalDeps, mayBeOldServer: boolean): Call[] {
   const select = (deferred: boolean): Watched => ({
@@ -49,7 +52,7 @@ export function renewWatches(deps: RenewalDeps, mayBeOldServer: boolean): Call[]
   return renewalCalls(deps, select(true));
 }
 
-/** Reads a znode by its path on the server, whatever the chroot, ahead of the queued requests. */
+/** Reads a znode by its server path, ignoring the chroot. The request bypasses the queue. */
 export function readSystemZnode(exchange: Exchange, path: string): Promise<Uint8Array | null> {
   return new Promise((resolve, reject) => {
     const frame = requestFrame(GET_DATA.code, GET_DATA.request, { path, watch: false }, Infinity);
@@ -58,7 +61,7 @@ export function readSystemZnode(exchange: Exchange, path: string): Promise<Uint8
   });
 }
 
-/** closeSession. @param answered called when the server has closed the session */
+/** @param onClosed Called when the server confirms that the session is closed. */
 export function goodbyeCall(answered: () => void): Call {
   const frame = requestFrame(CLOSE_SESSION.code, null, null, Infinity);
   return ownCall(CLOSE_SESSION, frame, { resolve: answered, reject: () => undefined });

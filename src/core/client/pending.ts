@@ -1,7 +1,6 @@
 /**
- * Requests on their way, in two queues: waiting to be sent, and waiting for a reply (the outgoingQueue and pendingQueue of ClientCnxn).
- * Must hold: replies answer requests in the order in which these were sent; none is sent twice; both queues
- * are bounded.
+ * Tracks pending requests in two bounded queues: those waiting to be sent and those waiting for a reply (outgoingQueue
+ * and pendingQueue in ClientCnxn). Replies must arrive in send order, and no request is sent twice.
  */
 
 import { invariant } from '../base/invariant.ts';
@@ -9,9 +8,9 @@ import { UsageError, WireError } from '../model/errors.ts';
 import type { Call } from './call.ts';
 import { Fifo } from './fifo.ts';
 
-/** After this xid counting begins again at 1, as in Apache's client. */
+/** After this value the xid wraps around to 1, as in Apache's client. */
 const XID_MAX = 0x7fff_ffff;
-/** Cancelled calls that may stay in the queue before it is swept. */
+/** The number of cancelled calls that may stay in the queue before it is compacted. */
 const STALE_MAX = 256;
 
 export interface PendingLimits {
@@ -26,7 +25,7 @@ export class PendingCalls {
   #stale = 0;
   #lastXid: number;
 
-  /** @param lastXid where counting goes on from */
+  /** @param lastXid The xid after which numbering continues. */
   constructor(limits: PendingLimits, lastXid = 0) {
     this.#limits = limits;
     this.#lastXid = lastXid;
@@ -36,17 +35,17 @@ export class PendingCalls {
     return this.#sent.length;
   }
 
-  /** Waiting to be sent; cancelled ones do not count. */
+  /** The number of calls that are waiting to be sent, excluding cancelled calls. */
   get queued(): number {
     return this.#queued.length - this.#stale;
   }
 
-  /** Those of them that may be sent now. */
+  /** The number of queued calls that can be sent now without exceeding the in-flight limit. */
   get sendable(): number {
     return Math.max(0, Math.min(this.queued, this.#limits.inFlightMax - this.inFlight));
   }
 
-  /** @throws UsageError QueueFull */
+  /** @throws UsageError (QueueFull) if the queue is at its limit. */
   add(call: Call): void {
     if (this.queued >= this.#limits.queuedMax) {
       throw new UsageError('QueueFull', `${this.queued} requests wait to be sent already`);
@@ -54,7 +53,7 @@ export class PendingCalls {
     this.#queued.push(call);
   }
 
-  /** The next call that may be sent now. It stays in the queue. */
+  /** Returns the next call that may be sent now, without removing it from the queue. */
   peekNext(): Call | null {
     while (this.#queued.length > 0 && this.#sent.length < this.#limits.inFlightMax) {
       const call = this.#queued.peek() as Call;
@@ -65,7 +64,7 @@ export class PendingCalls {
     return null;
   }
 
-  /** The next call that may be sent now, counted as sent from here on, with its frame. */
+  /** Removes the next sendable call from the queue, marks it as sent, and returns it with its frame. */
   takeNext(): { readonly call: Call; readonly frame: Uint8Array } | null {
     const call = this.peekNext();
     if (call === null) return null;
@@ -73,7 +72,10 @@ export class PendingCalls {
     return { call, frame: this.takeNow(call) };
   }
 
-  /** Counts a call as sent past the queue and its limits: the client's own requests when a connection begins or ends. */
+  /**
+   * Assigns an xid to the call, marks it as sent and returns its frame. Internal requests call this directly to bypass
+   * the queue and its limits.
+   */
   takeNow(call: Call): Uint8Array {
     this.#lastXid = this.#lastXid >= XID_MAX ? 1 : this.#lastXid + 1;
     const frame = call.takeFrame(this.#lastXid);
@@ -83,9 +85,9 @@ export class PendingCalls {
   }
 
   /**
-   * The call that a reply answers.
+   * Removes and returns the call that a reply belongs to.
    *
-   * @throws WireError when it is not the one whose turn it is
+   * @throws WireError if the xid is not that of the oldest outstanding call.
    */
   answered(xid: number): Call {
     const call = this.#sent.peek();
@@ -94,7 +96,7 @@ export class PendingCalls {
     return this.#sent.shift() as Call;
   }
 
-  /** Tells the queue that a call which waits to be sent was settled by its caller. */
+  /** Records that a queued call was cancelled, and compacts the queue if it holds many cancelled calls. */
   cancelled(): void {
     this.#stale++;
     if (this.#stale <= STALE_MAX || this.#stale < this.#queued.length / 2) return;
@@ -102,12 +104,12 @@ export class PendingCalls {
     this.#stale = 0;
   }
 
-  /** Empties the queue of what was sent. */
+  /** Removes and returns all calls that are waiting for a reply. */
   takeSent(): Call[] {
     return this.#sent.drain();
   }
 
-  /** Empties the queue of what waits; cancelled ones are left out. */
+  /** Empties the send queue and returns its calls, excluding cancelled ones. */
   takeQueued(): Call[] {
     this.#stale = 0;
     return this.#queued.drain().filter((call) => !call.settled);

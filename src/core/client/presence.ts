@@ -1,6 +1,7 @@
 /**
- * Looks at a node that one may not be allowed to read. Since 3.8.4 and 3.9.2 exists needs READ where a node is, and
- * still answers everybody where none is (FinalRequestProcessor): being refused says that it is there.
+ * Checks for znodes that the session may not be allowed to read. Since ZooKeeper 3.8.4 and 3.9.2, `exists` requires
+ * READ permission on an existing znode, but needs no permission for a missing one (FinalRequestProcessor). So NoAuth
+ * proves that the znode exists.
  */
 
 import { ErrorCode } from '../model/error-code.ts';
@@ -10,7 +11,7 @@ import type { CallOptions, ReplyInfo, ZooKeeper } from './api.ts';
 
 type Asked = Pick<ZooKeeper, 'exists'>;
 
-/** @returns undefined for a node that is there, and does not show its Stat */
+/** @returns The stat, null if the znode does not exist, or undefined if it exists but the session may not read it. */
 export async function statIfShown(
   client: Asked,
   path: string,
@@ -24,15 +25,15 @@ export async function statIfShown(
   }
 }
 
-/** Whether a node is there, readable or not. */
+/** Returns whether a znode exists, even if the session may not read it. */
 export async function isThere(client: Asked, path: string, options?: CallOptions): Promise<boolean> {
   return (await statIfShown(client, path, options)) !== null;
 }
 
 /**
- * A node's Stat for everybody who can have it: who may set the ACL sees it there (getACL needs READ or ADMIN).
+ * Reads a znode's stat with `exists`, and falls back to `getACL`, which requires either READ or ADMIN permission.
  *
- * @throws KeeperError NoAuth for a node that is there, and does not show its Stat
+ * @throws KeeperError (NoAuth) if the znode exists but the session has neither permission.
  */
 export async function findStat(
   client: Pick<ZooKeeper, 'exists' | 'getACL'>,
@@ -52,7 +53,7 @@ export async function findStat(
   }
 }
 
-/** Whether the server answered that the session lacks a right on the node. */
+/** Returns whether the server replied that the session lacks a permission on the znode. */
 export function isRefused(error: unknown): error is KeeperError {
   return error instanceof KeeperError && error.number === ErrorCode.NoAuth;
 }

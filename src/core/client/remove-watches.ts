@@ -1,11 +1,12 @@
 /**
- * removeWatches (ZooKeeper.removeWatches). The server keeps one watch of each kind for all watchers of a path: it is
- * told to drop it (removeWatches) when the last one goes, and otherwise asked whether it holds it (checkWatches).
+ * Implements ZooKeeper.removeWatches. The server keeps one watch of each kind for all of a session's watchers on a
+ * path. So the client sends removeWatches when the last watcher is removed, and only checkWatches otherwise.
  *
- * Since 3.9 it takes persistent watches out by types of their own. An older one does not know these, and keeps a single
- * watch for a path however it was set: there everything goes, and what is still wanted is registered again.
+ * Since 3.9, persistent watches are removed with their own watcher types. Older servers do not know these types and
+ * keep a single watch per path. There the client removes all watches on the path and registers the remaining ones
+ * again.
  *
- * On a server without removeWatches, the watch ends only in the client. The server's one event then has no watcher.
+ * If the server does not support removeWatches, the watch is removed only in the client, and its event is ignored.
  */
 
 import { UnsupportedError } from '../model/capabilities.ts';
@@ -38,10 +39,11 @@ interface Request {
 const REMOVE_ALL: Request = { kind: REMOVE_WATCHES, type: WatcherType.Any };
 
 /**
- * Takes watchers out, here and on the server. Each is told by an event of its own.
+ * Removes watchers in the client and on the server. Each removed watcher receives a removal event. With the `local`
+ * option, server and connection failures are ignored.
  *
- * @param watch null for every watcher of the type
- * @throws KeeperError NoWatcher when there is none; with `local`, no failure of the server or the connection counts
+ * @param watch The watcher to remove, or null to remove all watchers of the given type.
+ * @throws KeeperError (NoWatcher) if no watcher matches.
  */
 export function removeWatches(
   engine: Engine,
@@ -103,7 +105,7 @@ function requestsFor(watches: ZkWatchManager, serverPath: string, watch: Watcher
   return [{ kind: CHECK_WATCHES, type: type >= WatcherType.Persistent ? WatcherType.Any : type }];
 }
 
-/** Servers before 3.9 cannot read the types of persistent watches (Watcher.WatcherType.fromInt). */
+/** Servers before 3.9 cannot decode the watcher types of persistent watches (Watcher.WatcherType.fromInt). */
 function isUnknownType(error: Error, { type }: Request): boolean {
   return type >= WatcherType.Persistent && error instanceof KeeperError && error.number === ErrorCode.MarshallingError;
 }

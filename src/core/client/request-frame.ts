@@ -1,23 +1,23 @@
-/** The frame of a request: length, header with the xid left open, body. Refused when no server would take it. */
+/** Encodes a request frame: the length, a header with a placeholder for the xid, and the body. */
 
 import { UsageError } from '../model/errors.ts';
 import type { Codec } from '../wire/jute/codec.ts';
 import { JuteWriter } from '../wire/jute/jute-writer.ts';
 
 /**
- * Frames are written one behind the other on a page, and sent from there: memory of its own would cost a frame more than
- * its encoding. A page is never written over.
+ * Frames are written consecutively into a shared page and sent from there, because allocating a buffer costs more than
+ * encoding a frame. A page is never overwritten.
  */
 const PAGE_BYTES = 16 * 1024;
-/** With less room than this left, a new one is begun. */
+/** A new page is allocated when the current one has less free space than this. */
 const MARGIN_BYTES = 1_024;
 
 let page = new JuteWriter(PAGE_BYTES);
 
 /**
- * @param body null for a request without one
- * @param bytesMax the server's jute.maxbuffer; a payload of exactly this length is taken
- * @throws UsageError RequestTooLarge
+ * @param body The encoder of the request body, or null if the request has none.
+ * @param maxBytes The server's jute.maxbuffer. A payload of exactly this length is allowed.
+ * @throws UsageError (RequestTooLarge) if the payload is longer.
  */
 export function requestFrame<T>(
   code: number,
@@ -39,7 +39,7 @@ export function requestFrame<T>(
       );
     }
     page.intAt(start, length);
-    // A page that had to grow may be twice as large as what stands on it.
+    // Copy the frame if the page had to grow, because the buffer may now be twice as large as its contents.
     return page.length > PAGE_BYTES ? page.viewFrom(start).slice() : page.viewFrom(start);
   } finally {
     if (page.length > PAGE_BYTES - MARGIN_BYTES) page = new JuteWriter(PAGE_BYTES);

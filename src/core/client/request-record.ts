@@ -1,4 +1,4 @@
-/** The command log's line about a finished call. */
+/** Builds the command log entry for a completed call. */
 
 import type { RequestRecord } from './api.ts';
 import type { Call } from './call.ts';

@@ -1,6 +1,6 @@
 /**
- * Logging in by SASL when a connection is new (ZooKeeperSaslClient): tokens go to and fro before anything else is sent.
- * The mechanism is handed in, so that the session knows none.
+ * SASL authentication for a new connection (ZooKeeperSaslClient). Client and server exchange tokens before any other
+ * request is sent. The mechanism is injected, so the session does not depend on a specific one.
  */
 
 import type { MessageDigests } from '../base/message-digests.ts';
@@ -12,32 +12,32 @@ import type { ServerAddress } from './transport.ts';
 
 export type SaslStep =
   | { readonly kind: 'response'; readonly token: Uint8Array }
-  /** The server knows who this is, and has proved what the mechanism asks of it. */
+  /** The server has authenticated the client and has provided any proof that the mechanism requires. */
   | { readonly kind: 'done' }
   /**
-   * @property reason one clause for a person
-   * @property retry where it may go better: at another server, or at a later time. Left out: nowhere
+   * @property reason A short, human-readable explanation.
+   * @property retry Whether a retry may succeed on another server or at a later time. If absent, no retry will help.
    */
   | { readonly kind: 'refused'; readonly reason: string; readonly retry?: 'elsewhere' | 'later' };
 
-/** One login on one connection. Its promises never reject. */
+/** The token exchange of one login on one connection. Its promises never reject. */
 export interface SaslExchange {
-  /** What is sent first; empty where the mechanism waits for a challenge. */
+  /** Returns the first step. Its token is empty if the mechanism expects the server to send a challenge first. */
   first(): SaslStep | Promise<SaslStep>;
-  /** @param token null: the server has answered without one */
+  /** @param token The server's token, or null if the reply contained none. */
   next(token: Uint8Array | null): SaslStep | Promise<SaslStep>;
-  /** What it means that the server has said no, which it does without a reason. */
+  /** Returns the step that explains a rejection by the server. The server itself gives no reason. */
   denied(): SaslStep;
-  /** The login or its connection is over. */
+  /** Called when the login has finished or its connection has closed. */
   close?(): void;
 }
 
-/** Who logs in, and how. */
+/** A user identity together with the SASL mechanism that authenticates it. */
 export interface SaslLogin {
-  /** Such as `DIGEST-MD5`. */
+  /** The SASL mechanism name, such as `DIGEST-MD5`. */
   readonly mechanism: string;
   readonly user: string;
-  /** What the mechanism may take besides the server's time, in ms. */
+  /** The extra time that the mechanism may need, in addition to the server's response time. */
   readonly extraMs?: number;
   begin(server: ServerAddress): SaslExchange;
 }
@@ -50,9 +50,9 @@ export interface DigestMd5Options {
 }
 
 /**
- * A user with a password that the servers have, too.
+ * Creates a DIGEST-MD5 login from a user name and a password that the servers also know.
  *
- * @throws UsageError NoMd5 where this machine refuses the digest
+ * @throws UsageError (NoMd5) if this machine does not allow MD5.
  */
 export function digestMd5Login({ digests, random, user, password }: DigestMd5Options): SaslLogin {
   if (digests.digest('MD5', new Uint8Array(0)) === null) {
@@ -72,7 +72,7 @@ export function digestMd5Login({ digests, random, user, password }: DigestMd5Opt
       return {
         first: () => ({ kind: 'response', token: new Uint8Array(0) }),
         next(token) {
-          // With allowSaslFailedClients a server says no more than this to a wrong password; the session would be nobody's.
+          // With allowSaslFailedClients, a wrong password only yields a null token and an unauthenticated session.
           if (token === null) return challenged ? unknown : { kind: 'refused', reason: noMechanism(mechanism) };
           challenged = true;
           const step = exchange.next(token);
@@ -86,7 +86,10 @@ export function digestMd5Login({ digests, random, user, password }: DigestMd5Opt
   };
 }
 
-/** Apache's servers answer so without a section for the mechanism, and in FIPS mode, where they have no DIGEST-MD5. */
+/**
+ * Explains a null first token. Apache's server sends one if it has no JAAS section for the mechanism, or if FIPS mode
+ * disables DIGEST-MD5.
+ */
 function noMechanism(mechanism: string): string {
   const fips =
     mechanism === 'DIGEST-MD5'

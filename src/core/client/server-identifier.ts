@@ -1,6 +1,6 @@
 /**
- * Collects evidence about the server of the current connection: only when a request needs it, once per connection,
- * and only with requests that every server understands.
+ * Detects the version and features of the connected server. Probes run only when a request needs the result, at most
+ * once per connection, and use only requests that every server supports.
  */
 
 import type { Clock } from '../base/clock.ts';
@@ -23,15 +23,15 @@ import { fourLetterWord } from './four-letter.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
 const SRVR_TIMEOUT_MS = 2_000;
-/** A write waits for the other servers, and one of them may be down. */
+/** This timeout is short because a write is waiting for the probe, and one of the other servers may be down. */
 const PEER_TIMEOUT_MS = 1_000;
 const MAX_PEERS = 16;
-/** How long an old peer counts before it is queried again, because its upgrade may have finished. */
+/** How long an outdated peer version is cached. The peer is then queried again, because it may have been upgraded. */
 const OLD_PEER_TTL_MS = 60_000;
 
 type Probe = 'srvr' | 'configZnode' | 'keeperFlags' | 'peers';
 
-/** The next source of evidence that a request for this feature has to wait for, or null if it can be decided. */
+/** Returns the next probe that must run before support for the feature is known, or null if no probe is needed. */
 export function chooseProbe(feature: Feature, evidence: ServerEvidence): Probe | null {
   const { since, keeperFlag, keeperSince, replicated = false } = FEATURE_RULES[feature];
   const { product, version, standalone, configZnode, keeperFlags, oldestPeerVersion } = evidence;
@@ -55,9 +55,9 @@ export interface IdentifierDeps {
   readonly transport: Transport;
   readonly clock: Clock;
   readonly listServers: () => readonly ServerAddress[];
-  /** Reads a znode by its path on the server, ahead of the queued requests. */
+  /** Reads a znode by its server path, bypassing the request queue. */
   readonly readZnode: (path: string) => Promise<Uint8Array | null>;
-  /** Replaces all probing. */
+  /** Describes the server in advance, which disables all probes. */
   readonly knownServer?: ServerEvidence | undefined;
 }
 
@@ -87,7 +87,7 @@ class Identification {
 export class ServerIdentifier {
   readonly #deps: IdentifierDeps;
   #current: Identification;
-  /** It outlives connections, so that a client queries a current ensemble only once. */
+  /** This cache outlives connections, so that the client queries an up-to-date ensemble only once. */
   #peers: { readonly oldestPeerVersion: string | null; readonly atMs: number } | null = null;
 
   constructor(deps: IdentifierDeps) {
@@ -95,7 +95,7 @@ export class ServerIdentifier {
     this.#current = new Identification(null, deps.knownServer ?? { product: 'zookeeper' });
   }
 
-  /** Of the current connection, or of the last one while there is none. */
+  /** The capabilities of the connected server or, while disconnected, of the most recent server. */
   get capabilities(): ServerCapabilities {
     return this.#current.capabilities;
   }
@@ -104,25 +104,25 @@ export class ServerIdentifier {
     return this.#current.evidence;
   }
 
-  /** Whether a server of the ensemble was seen with a release that has no persistent watches. */
+  /** Whether any server in the ensemble is known to run a release without persistent watches. */
   get hasOldPeer(): boolean {
     const oldest = this.#peers?.oldestPeerVersion ?? null;
     return oldest !== null && compareVersions(oldest, FEATURE_RULES.persistentWatches.since as string) < 0;
   }
 
-  /** Starts from scratch, because a new connection may lead to another server or to an upgraded one. */
+  /** Resets the evidence, because a new connection may lead to a different or upgraded server. */
   begin(server: ServerAddress, product: ServerProduct): void {
     const peers = this.#peers === null || this.hasOldPeer ? {} : { oldestPeerVersion: this.#peers.oldestPeerVersion };
     this.#current = new Identification(server, this.#deps.knownServer ?? { product, ...peers });
   }
 
-  /** The connection has ended. */
+  /** Cancels the running probes when the connection ends. */
   stop(): void {
     this.#current.ended = true;
     for (const cancel of [...this.#current.cancellers]) cancel();
   }
 
-  /** Whether the evidence is complete enough to decide about this feature. */
+  /** Returns whether there is enough evidence to decide if the server supports the feature. */
   canDecide(feature: Feature): boolean {
     if (this.#deps.knownServer !== undefined) return true;
     const current = this.#current;
@@ -134,13 +134,17 @@ export class ServerIdentifier {
     return chooseProbe(feature, current.evidence) === null;
   }
 
-  /** Runs the next probe for this feature. @throws ZooError if the session cannot read any znode */
+  /**
+   * Runs the next probe for the feature.
+   *
+   * @throws ZooError if the session cannot read any znode.
+   */
   probeFor(feature: Feature): Promise<void> {
     const probe = chooseProbe(feature, this.evidence);
     return probe === null ? Promise.resolve() : this.#run(this.#current, probe);
   }
 
-  /** Reads everything that the connected server reveals. It neither waits for a connection nor rejects. */
+  /** Runs all probes for the connected server. This method does not wait for a connection and never rejects. */
   async identify(): Promise<ServerCapabilities> {
     const current = this.#current;
     const run = (probe: Probe): Promise<void> => this.#run(current, probe).catch(ignoreZooError);
@@ -193,7 +197,9 @@ export class ServerIdentifier {
     return { oldestPeerVersion };
   }
 
-  /** @returns null if no reply came in time. Unlike the usual time limit, this one includes the wait for a tunnel. */
+  /**
+   * Returns the `srvr` output, or null if it did not arrive in time. Here the timeout includes waiting for a tunnel.
+   */
   async #querySrvr(target: Identification, server: ServerAddress, timeoutMs: number): Promise<string | null> {
     const { transport, clock } = this.#deps;
     let cancel = (): void => undefined;

@@ -1,16 +1,18 @@
-/** The phases of a session as the client lives them, and the moves between them that are legal. */
+/** Defines the internal phases of a client session and the allowed transitions between them. */
 
 import { invariant } from '../base/invariant.ts';
 import type { ClientState } from './api.ts';
 
 /**
- * - resting: no connection; waiting to try the next server
- * - opening: the socket is being connected
- * - greeting: the handshake was sent, its answer is awaited
- * - loggingIn: the handshake was answered, and the server still learns who this is (SASL)
- * - connected, connectedReadOnly: requests are answered
- * - closing: closeSession was sent
- * - expired, authFailed, closed: the end
+ * The internal phase of a client session.
+ *
+ * - `resting`: There is no connection, and the client is waiting to try the next server.
+ * - `opening`: The socket is connecting.
+ * - `greeting`: The client has sent the handshake and is waiting for the response.
+ * - `loggingIn`: The handshake is complete, and the SASL login is in progress.
+ * - `connected`, `connectedReadOnly`: The server is serving requests.
+ * - `closing`: The client has sent closeSession.
+ * - `expired`, `authFailed`, `closed`: These phases are final.
  */
 export type Phase =
   | 'resting'
@@ -37,25 +39,25 @@ const LEGAL: Readonly<Record<Phase, readonly Phase[]>> = {
   closed: [],
 };
 
-/** @throws InvariantError when no such move is in the table */
+/** @throws InvariantError if the transition is not allowed. */
 export function checkMove(from: Phase, to: Phase): void {
   invariant(LEGAL[from].includes(to), `a session cannot go from ${from} to ${to}`);
 }
 
-/** True when nothing leads out of the phase. */
+/** Returns whether the session has ended, so that no further transition is possible. */
 export function isEnded(phase: Phase): phase is 'expired' | 'authFailed' | 'closed' {
   return LEGAL[phase].length === 0;
 }
 
-/** True when requests may be sent. */
+/** Returns whether requests may be sent in this phase. */
 export function isServing(phase: Phase): phase is 'connected' | 'connectedReadOnly' {
   return phase === 'connected' || phase === 'connectedReadOnly';
 }
 
 /**
- * What the caller is told.
+ * Maps an internal phase to the public client state.
  *
- * @param before the state until now, which a session that is closing keeps
+ * @param previous The current state, which stays unchanged while the session is closing.
  */
 export function publicState(phase: Phase, before: ClientState): ClientState {
   if (phase === 'resting' || phase === 'opening' || phase === 'greeting' || phase === 'loggingIn') return 'connecting';

@@ -1,8 +1,11 @@
-/** The timer that wakes a session for its pings and time limits. */
+/** The timer that triggers a session's pings and timeouts. */
 
 import type { CancelTimer, Clock } from '../base/clock.ts';
 
-/** A timer this late means that the process or the machine stood still: what came meanwhile is read first. */
+/**
+ * A timer that fires this late indicates that the process or machine was suspended. The tick is then delayed briefly,
+ * so that data received in the meantime is read first.
+ */
 const LATE_MS = 500;
 const LATE_GRACE_MS = 50;
 
@@ -18,9 +21,9 @@ export class SessionTimer {
     this.#tick = tick;
   }
 
-  /** Ticks at this monotonic time, or earlier; Infinity for never. */
+  /** Schedules a tick at or before the given monotonic time. Infinity cancels the timer. */
   arm(dueMs: number): void {
-    // Talking to the server only moves its limits away: the timer finds that out when it fires.
+    // Traffic only postpones the deadlines, so keep an earlier timer. The session rechecks them when it fires.
     if (this.#cancel !== null && this.#atMs <= dueMs && dueMs !== Infinity) return;
     this.#cancel?.();
     this.#cancel = null;

@@ -1,19 +1,19 @@
-/** The session's time limits, in ms, as shares of its timeout (ClientCnxn). */
+/** Derives the client's timeouts from the session timeout, as ClientCnxn does. All values are in milliseconds. */
 
 export const SESSION_TIMEOUT_MS_DEFAULT = 30_000;
-/** The shortest give-up time for an attempt that is derived and not asked for. */
+/** The lower bound of the derived connect timeout. It does not apply to an explicitly configured timeout. */
 const ATTEMPT_MS_MIN = 1_000;
-/** Something is sent at least this often (ClientCnxn.MAX_SEND_PING_INTERVAL). */
+/** The client sends a request or a ping at least this often (ClientCnxn.MAX_SEND_PING_INTERVAL). */
 const PING_MS_MAX = 10_000;
-/** The longest wait for the answer to closeSession: it is on its way, and the server acts on it all the same. */
+/** The maximum wait for the closeSession reply. The server processes the request even if the client stops waiting. */
 const CLOSE_MS_MAX = 5_000;
-/** A connection that lasted this long was no failed attempt. */
+/** A connection that lasts at least this long does not count as a failed attempt. */
 export const HELD_MS = 1_000;
 
 /**
- * How long an attempt to connect may take: for the socket, and again for the handshake.
+ * Returns the timeout of a connection attempt. It applies separately to opening the socket and to the handshake.
  *
- * @param negotiatedMs 0 before the first answer
+ * @param negotiatedMs The negotiated session timeout, or 0 before the first handshake.
  */
 export function attemptLimitMs(
   settings: {
@@ -28,27 +28,30 @@ export function attemptLimitMs(
   return Math.max(ATTEMPT_MS_MIN, Math.floor(timeoutMs / settings.servers.length));
 }
 
-/** After this long without a byte sent, a ping is. */
+/** Returns how long the client may be idle before it sends a ping. */
 export function pingEveryMs(timeoutMs: number): number {
   return Math.min(PING_MS_MAX, Math.floor(timeoutMs / 3));
 }
 
-/** After this long without a byte from the server, the connection is given up. */
+/** Returns how long the server may be silent before the client drops the connection. */
 export function readLimitMs(timeoutMs: number): number {
   return Math.floor((timeoutMs * 2) / 3);
 }
 
-/** After this long without a connection, requests that wait for one are given up. */
+/** Returns how long queued requests wait for a connection before they are rejected. */
 export function patienceMs(timeoutMs: number): number {
   return Math.floor((timeoutMs * 4) / 3);
 }
 
-/** After this long without a word, servers that work have ended the session: they round its timeout up to a tick, at most half of it. */
+/**
+ * Returns the time without contact after which a healthy ensemble has certainly expired the session. Servers round the
+ * timeout up to a whole tick, and a tick is at most half of the timeout.
+ */
 export function surelyExpiredMs(timeoutMs: number): number {
   return timeoutMs * 2;
 }
 
-/** How long the answer to closeSession is waited for. */
+/** Returns how long the client waits for the reply to closeSession. */
 export function closeLimitMs(timeoutMs: number): number {
   return Math.min(CLOSE_MS_MAX, timeoutMs);
 }

@@ -1,10 +1,9 @@
 /**
- * The session as a pure machine: which server to try, the handshake, pings, time limits, expiry, closing
- * (ClientCnxn.SendThread). In go inputs with the time, out come effects for the engine to carry out.
- * It knows nothing of requests and watches.
+ * A pure state machine for the client session: server selection, handshake, pings, timeouts, expiry and closing
+ * (ClientCnxn.SendThread). It turns timestamped inputs into effects, which the engine applies. It does not track
+ * requests or watches.
  *
- * Must hold: phases change only as the table in session-phase.ts says; a session that was once answered keeps
- * its id and password until it ends.
+ * Every phase change is validated. An established session keeps its id and password until it ends.
  */
 
 import { invariant } from '../base/invariant.ts';
@@ -28,53 +27,53 @@ export interface SessionSettings {
   readonly servers: readonly ServerAddress[];
   readonly keepServerOrder: boolean;
   readonly sessionTimeoutMs: number;
-  /** null: derived from the session timeout. */
+  /** The connect timeout, or null to derive it from the session timeout. */
   readonly connectTimeoutMs: number | null;
   readonly canBeReadOnly: boolean;
-  /** Whether each connection begins with a login, before requests. */
+  /** Whether every connection starts with a SASL login. */
   readonly logsIn: boolean;
-  /** What a login may take on top of an attempt's time. */
+  /** The time that a login may take in addition to the connect timeout. */
   readonly loginExtraMs?: number;
-  /** A session to take up; null for a new one. */
+  /** The existing session to resume, or null to create a new one. */
   readonly resume: { readonly id: bigint; readonly password: Uint8Array } | null;
   readonly random: Random;
 }
 
 export type SessionInput =
-  /** The way to the server waits for something with time limits of its own, or does so no more. */
+  /** The tunnel has started or stopped waiting for a step that has its own timeout. */
   | { readonly kind: 'wayWaits'; readonly waits: boolean }
   /** The socket is connected. */
   | { readonly kind: 'opened' }
   | { readonly kind: 'welcomed'; readonly response: ConnectResponse }
-  /** The connection ended, could not be made, or was given up. */
+  /** The connection has ended, could not be established, or was dropped. */
   | { readonly kind: 'lost'; readonly reason: string }
-  /** The login of this connection is done. */
+  /** The SASL login on this connection has succeeded. */
   | { readonly kind: 'loggedIn' }
   | { readonly kind: 'authRefused'; readonly reason: string }
-  /** A server that takes writes was found while on a read-only one. */
+  /** A writable server was found while the client was connected to a read-only server. */
   | { readonly kind: 'leaveReadOnly'; readonly to: ServerAddress }
-  /** The ensemble has other servers now. */
+  /** The server list has changed. */
   | { readonly kind: 'servers'; readonly servers: readonly ServerAddress[] }
-  /** Nothing is under way that would be lost: a server that is to be left can be. */
+  /** No requests are pending, so the client can switch servers without losing any. */
   | { readonly kind: 'idle' }
   | { readonly kind: 'close' }
   | { readonly kind: 'closeAnswered' }
   | { readonly kind: 'abandon' }
-  /** Time passed. */
+  /** The timer has fired. */
   | { readonly kind: 'tick' };
 
-/** To be carried out in this order. */
+/** The actions that the engine must perform, in the order of these fields. */
 export interface SessionEffects {
-  /** End the connection that is open or opening. */
+  /** Closes the current connection or connection attempt. */
   readonly drop?: true;
-  /** What was sent will not be answered; `unsent`: what waits to be sent is given up as well. */
+  /** Rejects the outstanding requests. If `unsent` is true, the queued requests are rejected too. */
   readonly lose?: { readonly reason: string; readonly unsent: boolean };
   readonly change?: { readonly state: ClientState; readonly reason: string | null };
   readonly connect?: ServerAddress;
   readonly greet?: ConnectRequest;
-  /** Begin the login. */
+  /** Starts the SASL login. */
   readonly login?: true;
-  /** The handshake is done: send credentials, watches, then what waits. */
+  /** Starts using the connection: sends the credentials, then the watches, then the queued requests. */
   readonly attach?: true;
   readonly ping?: true;
   readonly goodbye?: true;
@@ -92,26 +91,26 @@ export class Session {
   #sessionId = 0n;
   #password: Uint8Array = new Uint8Array(PASSWORD_BYTES);
   #timeoutMs = 0;
-  /** Whether this session was ever confirmed by a server that takes writes: only then is its id shown to others. */
+  /** Whether a writable server has confirmed this session. Only then is its id sent to other servers. */
   #confirmed = false;
   #phaseUntilMs: number;
   #connectedAtMs = 0;
-  /** Whether the server of this connection takes reads only. */
+  /** Whether the current server is read-only. */
   #readOnly = false;
   #heardAtMs = 0;
-  /** Since when there is no connection, or since waiting requests were last given up. */
+  /** The time of the last connection loss, or of the last rejection of queued requests. */
   #waitsSinceMs = 0;
   #sentAtMs = 0;
-  /** Whether other servers are to be tried instead of the one of this connection. */
+  /** Whether the current server was removed from the server list, so that the client must switch. */
   #leaves = false;
-  /** Whether this attempt only asks if the session still lives. */
+  /** Whether this connection attempt only checks that the session is still alive. */
   #asks = false;
-  /** From when on that may be asked. */
+  /** The earliest time for the next check that the session is still alive. */
   #asksFromMs = Infinity;
-  /** The highest zxid of a reply. */
+  /** The highest zxid seen in any reply. */
   lastZxid = 0n;
 
-  /** Begins resting, with the first attempt due at once. */
+  /** Starts in the `resting` phase, with the first connection attempt due immediately. */
   constructor(settings: SessionSettings, nowMs: number) {
     this.#settings = settings;
     this.#hosts = new HostList(settings.servers, settings.random, settings.keepServerOrder);
@@ -129,14 +128,14 @@ export class Session {
   get state(): ClientState {
     return this.#state;
   }
-  /** The server that the client is, or was last, connected to or trying. */
+  /** The server of the current or most recent connection attempt. */
   get server(): ServerAddress | null {
     return this.#server;
   }
   get servers(): readonly ServerAddress[] {
     return this.#hosts.servers;
   }
-  /** Whether it waits for `idle` to leave its server. */
+  /** Whether the session will switch to another server on the next `idle` input. */
   get leaves(): boolean {
     return this.#leaves;
   }
@@ -146,22 +145,22 @@ export class Session {
   get password(): Uint8Array {
     return this.#password;
   }
-  /** Negotiated, ms; 0 before the first answer. */
+  /** The negotiated session timeout, or 0 before the first handshake. */
   get timeoutMs(): number {
     return this.#timeoutMs;
   }
 
-  /** Bytes came from the server. */
+  /** Records that data arrived from the server. */
   heard(nowMs: number): void {
     this.#heardAtMs = nowMs;
   }
 
-  /** Bytes were sent to the server. */
+  /** Records that data was sent to the server. */
   sent(nowMs: number): void {
     this.#sentAtMs = nowMs;
   }
 
-  /** When the next tick is due; Infinity for never. */
+  /** The time at which the next tick is due, or Infinity if none is needed. */
   get wakeAtMs(): number {
     if (isEnded(this.#phase)) return Infinity;
     if (isServing(this.#phase)) return Math.min(this.#pingAtMs(), this.#readUntilMs());
@@ -170,7 +169,7 @@ export class Session {
     return Math.min(this.#phaseUntilMs, this.#patienceEndsMs());
   }
 
-  /** @throws InvariantError when the input cannot come in this phase */
+  /** @throws InvariantError if the input is not possible in the current phase. */
   step(input: SessionInput, nowMs: number): SessionEffects {
     if (isEnded(this.#phase)) return NONE;
     switch (input.kind) {
@@ -244,7 +243,7 @@ export class Session {
         protocolVersion: 0,
         lastZxidSeen: this.#asks ? 0n : this.lastZxid,
         timeoutMs: this.#settings.sessionTimeoutMs,
-        // A read-only server's session is its own: no other server knows it.
+        // A session on a read-only server is local, so no other server knows it.
         sessionId: this.#confirmed ? this.#sessionId : 0n,
         password: this.#confirmed ? this.#password : new Uint8Array(PASSWORD_BYTES),
         readOnly: this.#settings.canBeReadOnly,
@@ -255,11 +254,11 @@ export class Session {
   #welcomed(response: ConnectResponse, nowMs: number): SessionEffects {
     invariant(this.#phase === 'greeting', `a handshake was answered while ${this.#phase}`);
     if (response.timeoutMs <= 0) return this.#end('expired', 'the server does not know the session any more');
-    // ClickHouse Keeper takes no session up again, and hands out a new one without a word.
+    // ClickHouse Keeper cannot resume a session. It silently creates a new one instead.
     if (this.#confirmed && response.sessionId !== this.#sessionId)
       return this.#end('expired', 'the server has given another session in its place');
     if (this.#asks) {
-      // The question has kept the session alive: the next one must leave it the time to expire.
+      // The probe has renewed the session, so wait until the session can have expired before probing again.
       this.#asksFromMs = nowMs + surelyExpiredMs(this.#timeoutMs);
       return this.#lost('a server that has the session may be behind what this client has seen', nowMs, true);
     }
@@ -274,7 +273,7 @@ export class Session {
   }
 
   #serve(nowMs: number): SessionEffects {
-    // Not before its first login: a server that refuses that may end the session, which the next one would call expired.
+    // Confirm only after login: a failed login may close the session, which the next server reports as expired.
     this.#confirmed ||= !this.#readOnly;
     this.#connectedAtMs = nowMs;
     this.#heardAtMs = nowMs;
@@ -283,11 +282,11 @@ export class Session {
     return { change: { state: this.#state, reason: null }, attach: true };
   }
 
-  /** @param drop whether the connection is still there */
+  /** @param drop Whether the connection is still open and must be closed. */
   #lost(reason: string, nowMs: number, drop: boolean): SessionEffects {
     if (this.#phase === 'closing') return this.#end('closed', 'closed');
     const wasServing = isServing(this.#phase);
-    // One that goes down at once each time must not be hammered: only a connection that held ends the round.
+    // Only a stable connection resets the backoff, so a server that keeps disconnecting is not retried in a loop.
     if (wasServing && nowMs - this.#connectedAtMs >= HELD_MS) this.#hosts.held();
     if (wasServing) {
       this.#waitsSinceMs = nowMs;
@@ -307,9 +306,9 @@ export class Session {
   }
 
   /**
-   * A server that has lost its data hangs up on a client that has seen more than itself, before it looks at the session
-   * (ZooKeeperServer.processConnectRequest), and would do so for ever. So one that hangs up is asked once more without the
-   * zxid. That connection is never used: it may show the past.
+   * A server that has lost its data disconnects any client with a higher zxid before it checks the session
+   * (ZooKeeperServer.processConnectRequest), so the client would never learn that its session is gone. The client
+   * therefore probes once more with zxid 0. It never uses that connection, because the data could be stale.
    */
   #shouldAsk(nowMs: number): boolean {
     return (
@@ -322,7 +321,7 @@ export class Session {
     );
   }
 
-  /** An attempt that is under way goes on. */
+  /** Replaces the server list without interrupting a connection attempt in progress. */
   #updateServers(servers: readonly ServerAddress[]): SessionEffects {
     const leaves = this.#hosts.update(servers, this.#next);
     if (this.#phase !== 'resting') this.#leaves = leaves;
@@ -373,11 +372,11 @@ export class Session {
     return this.#heardAtMs + readLimitMs(this.#timeoutMs);
   }
   /**
-   * When requests that wait for a connection are given up. The session is not: without a quorum none expires, so only a
-   * server can say that it is over. (Apache's client ends it by its own clock since 3.9.3.)
+   * Returns the time at which queued requests are rejected. The session itself continues: sessions do not expire
+   * without a quorum, so only a server can report expiry. (Since 3.9.3, Apache's client uses its own clock.)
    */
   #patienceEndsMs(): number {
-    // A session that was taken up and not answered yet has no timeout to go by.
+    // A resumed session has no negotiated timeout until its first handshake completes.
     return this.#confirmed && this.#timeoutMs > 0 ? this.#waitsSinceMs + patienceMs(this.#timeoutMs) : Infinity;
   }
 }

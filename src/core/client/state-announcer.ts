@@ -7,7 +7,7 @@ import type { ClientState, StateChange } from './api.ts';
 import type { Deliveries } from './deliveries.ts';
 import type { ServerAddress } from './transport.ts';
 
-/** How many different reasons are published within one outage. */
+/** The maximum number of distinct failure reasons that are published during one outage. */
 const MAX_REASONS = 20;
 
 export class StateAnnouncer {

@@ -1,29 +1,32 @@
-/** What the client needs of the outside world; platform/ implements it with Node's sockets. */
+/** The network interface that the client depends on. The platform layer implements it with Node's sockets. */
 
 import type { FailureCode } from '../model/failure-codes.ts';
 import type { CertificateReport } from '../model/certificate.ts';
 
-/** One connection to one server. Nothing is reported after close() was called. */
+/** A connection to one server. It emits no events after `close()` has been called. */
 export interface Connection {
   write(bytes: Uint8Array): void;
-  /** Ends the connection at once; onClose is not called for it. */
+  /** Closes the connection immediately, without calling `onClose`. */
   close(): void;
 }
 
-/** What was seen on the way to a server, in this order, before it is open. Layers that the way does not have are not told. */
+/**
+ * A progress report from establishing a connection. Layers report in the order listed here, and layers that the route
+ * does not use are skipped.
+ */
 export type WayStep =
   /**
-   * @property waits it is not there yet (a login, a question to a person), and has time limits of its own: those of
-   *   whoever connects count from the next step
+   * @property waits Set while the tunnel waits for a login or a user prompt, which has its own timeout. The caller's
+   *   timeout restarts at the next step.
    */
   | { readonly layer: 'tunnel'; readonly detail: string; readonly waits?: true }
-  /** @property addresses of the name, as this machine (or a map of the connection's) has them */
+  /** @property addresses The addresses of the host name, from this machine's resolver or the connection's host map. */
   | { readonly layer: 'name'; readonly addresses: readonly string[] }
-  /** @property address the one that took the connection */
+  /** @property address The address that accepted the connection. */
   | { readonly layer: 'socket'; readonly address: string }
   | { readonly layer: 'tls'; readonly report: CertificateReport };
 
-/** Where the way to a server ended, for those who can do more than show a clause. */
+/** Identifies the layer at which a connection attempt failed, for callers that need more than an error message. */
 export interface WayFailure {
   readonly layer: WayStep['layer'];
   readonly code: FailureCode;
@@ -31,21 +34,25 @@ export interface WayFailure {
 }
 
 export interface ConnectionEvents {
-  /** Told by transports that know more than a socket. */
+  /** Reports connection progress. Only transports that know more than a plain socket call it. */
   onStep?(step: WayStep): void;
   onOpen(): void;
-  /** The chunk may be reused after the call. */
+  /** The transport may reuse the chunk's memory after this call returns. */
   onData(chunk: Uint8Array): void;
-  /** Called once, also when the connection could never be made. @param reason one clause, null for a plain end */
+  /**
+   * Called exactly once, even if the connection could not be established.
+   *
+   * @param reason A short description of the failure, or null if the connection closed normally.
+   */
   onClose(reason: string | null, failure?: WayFailure): void;
 }
 
 export interface Transport {
-  /** Begins to connect; `onOpen` or `onClose` tells how it went, never within this call. */
+  /** Starts connecting. The result is reported asynchronously through `onOpen` or `onClose`. */
   connect(address: ServerAddress, events: ConnectionEvents): Connection;
 }
 
-/** A server of a connect string. IPv6 addresses stand without brackets. */
+/** The host and port of a server. An IPv6 address has no brackets here. */
 export interface ServerAddress {
   readonly host: string;
   readonly port: number;

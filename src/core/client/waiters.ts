@@ -1,4 +1,4 @@
-/** Those who wait for one thing to happen. Must hold: each is told once. */
+/** A set of promises that wait for the same event. Each promise is settled exactly once. */
 
 import { onCancel, type CancelSignal } from '../base/signal.ts';
 import { CancelledError, type ZooError } from '../model/errors.ts';
@@ -11,7 +11,7 @@ interface Waiter {
 export class Waiters {
   readonly #waiting = new Set<Waiter>();
 
-  /** Resolves or rejects when the others do; rejects with CancelledError when the signal comes first. */
+  /** Waits for `resolveAll` or `rejectAll`. Rejects with CancelledError if the signal is aborted first. */
   wait(signal: CancelSignal | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
       let unlisten = (): void => undefined;

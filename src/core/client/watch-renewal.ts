@@ -1,13 +1,13 @@
-/** The requests that register all watches again on a new connection (SendThread.primeConnection). */
+/** Builds the requests that register all watches again on a new connection (SendThread.primeConnection). */
 
 import type { SetWatches2Request } from '../wire/operations/watches.ts';
 import type { WatchKind, Watched } from './zk-watch-manager.ts';
 
-/** A request is cut when its paths reach this many bytes, far below what any server takes. */
+/** A setWatches request is split when its paths reach this size, which is far below any server's limit. */
 export const RENEWAL_BYTES_MAX = 128 * 1024;
 
 export interface RenewalBatch {
-  /** setWatches2 is needed: older servers know only setWatches. */
+  /** Whether the batch contains persistent watches and therefore needs setWatches2, which older servers lack. */
   readonly persistent: boolean;
   readonly request: SetWatches2Request;
 }
@@ -17,9 +17,10 @@ type Lists = Record<WatchKind, string[]>;
 const emptyLists = (): Lists => ({ data: [], exist: [], child: [], persistent: [], recursive: [] });
 
 /**
- * All watches in as few requests as the limit allows.
+ * Splits the watches into as few requests as the size limit allows.
  *
- * @param relativeZxid the last zxid this client has seen: what changed since fires at once
+ * @param relativeZxid The last zxid that this client has seen. Watches on znodes that changed since then fire
+ *   immediately.
  */
 export function renewalBatches(watches: Watched, relativeZxid: bigint, bytesMax = RENEWAL_BYTES_MAX): RenewalBatch[] {
   const batches: RenewalBatch[] = [];
@@ -33,7 +34,7 @@ export function renewalBatches(watches: Watched, relativeZxid: bigint, bytesMax 
   };
   for (const kind of ['data', 'exist', 'child', 'persistent', 'recursive'] as const) {
     for (const path of watches.paths(kind)) {
-      // At most three bytes a unit, and the length in front.
+      // Each UTF-16 code unit takes at most three bytes in UTF-8, and the length prefix takes four.
       const size = path.length * 3 + 4;
       if (bytes + size > bytesMax) finish();
       lists[kind].push(path);

@@ -1,6 +1,6 @@
 /**
- * While on a read-only server: asks the others in turn whether they take writes (`isro`), at first soon
- * and then ever more rarely. Must hold: at most one question at a time; none after stop().
+ * Searches for a writable server while the client is connected to a read-only one. It sends `isro` to one server at a
+ * time, with exponential backoff, until `stop()` is called.
  */
 
 import type { CancelTimer, Clock } from '../base/clock.ts';
@@ -8,7 +8,7 @@ import { fourLetterWord } from './four-letter.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
 const FIRST_WAIT_MS = 100;
-/** Apache's clients wait up to a minute. This one has a person in front of it who wants to write. */
+/** Apache's clients wait up to a minute. This limit is shorter because an interactive user is waiting to write. */
 const WAIT_MS_MAX = 10_000;
 const ANSWER_MS_MAX = 3_000;
 const ANSWER_BYTES_MAX = 16;
@@ -21,7 +21,7 @@ export class WritableSearch {
   #next = 0;
   #waitMs = FIRST_WAIT_MS;
   #cancelTimer: CancelTimer | null = null;
-  /** Tells a question of an earlier search from one of this. */
+  /** Incremented on every stop, so that a response from an earlier search is ignored. */
   #round = 0;
 
   constructor(transport: Transport, clock: Clock, found: (server: ServerAddress) => void) {
@@ -30,7 +30,11 @@ export class WritableSearch {
     this.#found = found;
   }
 
-  /** Begins to ask. @param servers all of the connect string, the present one among them */
+  /**
+   * Starts probing.
+   *
+   * @param servers All servers of the connect string, including the current one.
+   */
   start(servers: readonly ServerAddress[]): void {
     this.stop();
     this.#servers = servers;

@@ -1,13 +1,13 @@
 /**
- * Who watches what (ZKWatchManager). In go registrations and events, out come the watchers to call.
- * Paths are the server's: with the chroot. Watchers are functions, the same one counts once.
+ * The client's registry of watchers (ZKWatchManager). It returns the watchers to call for each event. All paths include
+ * the chroot. Registering the same function twice has no effect.
  */
 
 import { EventType, WatcherType } from '../model/watch.ts';
 import { pathLineage } from '../model/zpath.ts';
 import type { Watcher } from './api.ts';
 
-/** The table that a watcher stands in. */
+/** Identifies the table in which a watcher is registered. */
 export type WatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'recursive';
 
 export const WATCH_KINDS: readonly WatchKind[] = ['data', 'exist', 'child', 'persistent', 'recursive'];
@@ -22,7 +22,7 @@ const KINDS_OF_TYPE: Readonly<Record<WatcherType, readonly WatchKind[]>> = {
 
 type Table = Map<string, Set<Watcher>>;
 
-/** Watched paths, by the table that they stand in. */
+/** Lists the watched paths for each kind of watch. */
 export interface Watched {
   paths(kind: WatchKind): Iterable<string>;
 }
@@ -37,7 +37,7 @@ export class ZkWatchManager {
   };
   #size = 0;
 
-  /** Watchers, each counted once for each table and path. */
+  /** The number of registrations. A watcher counts once for each kind and path. */
   get size(): number {
     return this.#size;
   }
@@ -54,7 +54,7 @@ export class ZkWatchManager {
     this.#size++;
   }
 
-  /** The watchers that an event concerns, each once; one-shot ones are taken out. */
+  /** Returns the distinct watchers that an event triggers, and removes the one-time watchers among them. */
   fire(type: number, path: string): Watcher[] {
     const out = new Set<Watcher>();
     if (type === EventType.NodeDataChanged || type === EventType.NodeCreated) {
@@ -63,7 +63,7 @@ export class ZkWatchManager {
     } else if (type === EventType.NodeChildrenChanged) {
       this.#take('child', path, out);
       this.#collect('persistent', path, out);
-      // Recursive watchers learn of a child by its own event.
+      // Recursive watchers are skipped, because they receive a separate event for the child itself.
       return [...out];
     } else if (type === EventType.NodeDeleted) {
       this.#take('data', path, out);
@@ -79,7 +79,11 @@ export class ZkWatchManager {
     return [...out];
   }
 
-  /** Whether anything would be removed. @param watcher null for whichever */
+  /**
+   * Returns whether `remove` would find a match.
+   *
+   * @param watcher A specific watcher, or null to match any watcher.
+   */
   has(path: string, watcher: Watcher | null, type: WatcherType): boolean {
     return KINDS_OF_TYPE[type].some((kind) => {
       const watchers = this.#tables[kind].get(path);
@@ -87,7 +91,7 @@ export class ZkWatchManager {
     });
   }
 
-  /** Whether the path would still have a watcher of any kind after the removal. */
+  /** Returns whether the path would still have a watcher of any kind after the removal. */
   hasOthers(path: string, watcher: Watcher | null, type: WatcherType): boolean {
     const going = KINDS_OF_TYPE[type];
     return WATCH_KINDS.some((kind) => {
@@ -98,7 +102,7 @@ export class ZkWatchManager {
     });
   }
 
-  /** The kinds of which the path has no watcher any more after the removal. */
+  /** Returns the kinds of watch for which the path would have no watcher left after the removal. */
   leaving(path: string, watcher: Watcher | null, type: WatcherType): WatchKind[] {
     return KINDS_OF_TYPE[type].filter((kind) => {
       const watchers = this.#tables[kind].get(path);
@@ -106,7 +110,11 @@ export class ZkWatchManager {
     });
   }
 
-  /** Takes watchers out, and says which went from which table. @param watcher null for all of the type */
+  /**
+   * Removes watchers and returns each one with its kind.
+   *
+   * @param watcher A specific watcher, or null to remove all watchers of the type.
+   */
   remove(
     path: string,
     watcher: Watcher | null,
@@ -123,12 +131,12 @@ export class ZkWatchManager {
     return out;
   }
 
-  /** The watched paths of one table. */
+  /** Returns the paths that have a watch of the given kind. */
   paths(kind: WatchKind): IterableIterator<string> {
     return this.#tables[kind].keys();
   }
 
-  /** What is watched at a single path. */
+  /** Returns a view that contains only the watches on the given path. */
   at(path: string): Watched {
     return { paths: (kind) => (this.#tables[kind].has(path) ? [path] : []) };
   }
@@ -142,7 +150,7 @@ export class ZkWatchManager {
     );
   }
 
-  /** Every watcher, each once; none is left afterwards. */
+  /** Removes all watchers and returns them without duplicates. */
   takeAll(): Watcher[] {
     const out = new Set<Watcher>();
     for (const kind of WATCH_KINDS) {

@@ -1,4 +1,7 @@
-/** The operations of the public face, each as: check, build the request, hand it to the engine. */
+/**
+ * Implements the public `ZooKeeper` interface. Each operation validates its arguments, encodes the request and submits
+ * it to the engine.
+ */
 
 import type { Event } from '../base/emitter.ts';
 import { OPEN_ACL, type Acl } from '../model/acl.ts';
@@ -340,8 +343,8 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 
   /**
-   * @param build makes the request from the server's path; what it throws rejects the call
-   * @param describe runs after `build` has checked the arguments
+   * @param build Builds the request from the server path. An exception from it rejects the call.
+   * @param describe Returns extra call properties. It runs after `build` has validated the arguments.
    */
   #call<Out, Req>(
     kind: CallKind<Out, Req>,

@@ -1,4 +1,4 @@
-/** Numbers, sizes, spans of time and dates as people type them. */
+/** Parses the numbers, sizes, durations and dates that users type. */
 
 import type { Moment } from './filter.ts';
 
@@ -29,7 +29,11 @@ export const SPANS = units({
   'y year years': 365 * DAY_MS,
 });
 
-/** `10,000`, `1.5 MB`. @returns null where number or unit is not known */
+/**
+ * Parses a number with an optional unit, such as `10,000` or `1.5 MB`.
+ *
+ * @returns Null if the number is invalid or the unit is unknown.
+ */
 export function readAmount(text: string, known: Units): number | null {
   const [, digits, unit = ''] =
     /^(-?(?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?)\s*([a-z]*)$/.exec(text.trim().toLowerCase()) ?? [];
@@ -37,7 +41,10 @@ export function readAmount(text: string, known: Units): number | null {
   return digits === undefined || factor === undefined ? null : Number(digits.replaceAll(',', '')) * factor;
 }
 
-/** Days from 1970 to the first of a month; years are counted from March, which puts the leap day last. */
+/**
+ * Returns the number of days from 1970-01-01 to the first day of a month. The formula starts each year in March, so
+ * that the leap day comes last.
+ */
 function daysTo(year: number, month: number): number {
   const [y, m] = month < 3 ? [year - 1, month + 9] : [year, month - 3];
   return (
@@ -45,7 +52,11 @@ function daysTo(year: number, month: number): number {
   );
 }
 
-/** `2026-01-31`, `2026-01-31 14:05`, `2026-01-31T14:05:09Z`. @returns null when there is no such date */
+/**
+ * Parses a date such as `2026-01-31`, `2026-01-31 14:05` or `2026-01-31T14:05:09Z`.
+ *
+ * @returns Null if the date is invalid.
+ */
 export function readDate(text: string): Moment | null {
   const parts = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d?):(\d\d)(?::(\d\d(?:\.\d+)?))?)?(Z)?$/i.exec(text);
   if (parts === null) return null;

@@ -1,9 +1,9 @@
-/** A filter says which nodes. Here is what its words (docs/filter.md) mean once they are read. */
+/** Defines the syntax tree of a filter, which selects znodes. docs/filter.md describes the language. */
 
 import type { JsonPath } from './json-path.ts';
 import type { TextPattern } from './text-pattern.ts';
 
-/** The words that begin a condition, each with an example, in the order in which they are offered. */
+/** The keywords that start a condition, each with an example. Autocompletion suggests them in this order. */
 export const WORDS = {
   name: 'name *.json',
   value: 'value db-7',
@@ -32,20 +32,23 @@ export interface Bound {
   readonly than: number;
 }
 
-/** So long before the search began, or a date; a `local` one is counted as if the person's zone were UTC. */
+/**
+ * A time relative to the start of the search, or an absolute date. If `local` is true, `atMs` was computed as if the
+ * user's time zone were UTC, so the zone offset must still be applied.
+ */
 export type Moment = { readonly agoMs: number } | { readonly atMs: number; readonly local: boolean };
 
 export type Condition =
   | { readonly on: 'name' | 'path' | 'value'; readonly pattern: TextPattern }
   | { readonly on: 'below'; readonly path: string }
-  /** `test` null: the field is there. */
+  /** If `test` is null, the condition only requires that the field exists. */
   | { readonly on: 'field'; readonly path: JsonPath; readonly test: TextPattern | Bound | null }
   | { readonly on: 'kind'; readonly kind: (typeof FILTER_KINDS)[number] }
   | { readonly on: 'dataLength' | 'numChildren' | 'version'; readonly bound: Bound }
   | { readonly on: 'ctime' | 'mtime'; readonly before: boolean; readonly moment: Moment }
   | { readonly on: 'session'; readonly session: bigint }
   | { readonly on: 'machine'; readonly address: string }
-  /** `perms`: bits that the entry must have. */
+  /** `perms` holds the permission bits that the ACL entry must have. */
   | { readonly on: 'acl'; readonly who: string; readonly perms: number };
 
 export type Filter =
@@ -54,18 +57,22 @@ export type Filter =
   | { readonly on: 'any'; readonly of: readonly Filter[] }
   | { readonly on: 'not'; readonly of: readonly [Filter] };
 
-/** Every condition of a filter. @param wanted only those that a node should meet: none behind `not` */
+/**
+ * Returns all conditions in a filter.
+ *
+ * @param skipNegated Whether to omit the conditions inside a `not`.
+ */
 export function conditionsOf(filter: Filter, wanted = false): Condition[] {
   if (!('of' in filter)) return [filter];
   return wanted && filter.on === 'not' ? [] : filter.of.flatMap((each) => conditionsOf(each, wanted));
 }
 
-/** Whether it asks for names, and besides only where to look. */
+/** Whether the filter has at least one `name` condition, and otherwise only `below` conditions. */
 export function readsNamesOnly(filter: Filter): boolean {
   const asked = conditionsOf(filter).filter(({ on }) => on !== 'below');
   return asked.length > 0 && asked.every(({ on }) => on === 'name');
 }
 
-/** Whether any node's value may have to be read for it. */
+/** Whether evaluating the filter may require reading znode values. */
 export const readsValues = (filter: Filter): boolean =>
   conditionsOf(filter).some(({ on }) => on === 'value' || on === 'field');

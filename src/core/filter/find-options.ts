@@ -1,8 +1,10 @@
-/** The options of `find`, on the command line and in the console, each in the filter's own words. */
+/**
+ * Defines the options of the `find` command in the CLI and the console. Each option translates to a filter condition.
+ */
 
 import { quoted } from './tokens.ts';
 
-/** As `find` has it: +5 is more than 5, -5 less. */
+/** Follows Unix `find`: +5 means more than 5, and -5 means less than 5. */
 const bound =
   (word: string) =>
   (text: string): string =>
@@ -23,7 +25,7 @@ export const FIND_OPTIONS: readonly (readonly [flags: string, help: string, word
   ],
 ];
 
-/** A filter out of its words. In `value "two words"` the shell has taken the quotes away. */
+/** Joins command-line arguments into a filter. Restores the quotes that the shell removes from `value "two words"`. */
 export const joinFilter = (words: readonly string[]): string =>
   words
     .map((word, at) =>

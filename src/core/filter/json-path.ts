@@ -1,6 +1,6 @@
 /**
- * Fields of JSON by their path: `$.db.hosts[0]`, `$["a.b"]`, `$.hosts[*]`, `$..host`. They are found as places in the text,
- * so that a 64-bit number keeps its digits, and whoever changes one leaves the rest to the byte.
+ * Selects JSON fields by path, such as `$.db.hosts[0]`, `$["a.b"]`, `$.hosts[*]` or `$..host`. A field is returned as a
+ * range in the source text, so a 64-bit number keeps all its digits, and an edit leaves the rest of the text unchanged.
  */
 
 import { parseTree, type Node, type ParseError } from 'jsonc-parser';
@@ -8,15 +8,17 @@ import { parseTree, type Node, type ParseError } from 'jsonc-parser';
 export type JsonNode = Node;
 
 export interface JsonStep {
-  /** Null: every field or item. */
+  /** Null selects every field or array item. */
   readonly key: string | number | null;
-  /** At any depth. */
+  /** Whether the step matches at any depth (`..`). */
   readonly deep: boolean;
 }
 export type JsonPath = readonly JsonStep[];
 
 const QUOTED_KEY = String.raw`"(?<double>[^"]*)"|'(?<single>[^']*)'`;
-/** A name that starts with a quote or ends with a backslash is a failed attempt to protect a dot. */
+/**
+ * Rejects a name that starts with a quote or ends with a backslash, because that is a failed attempt to escape a dot.
+ */
 const NAME = String.raw`(?<name>(?![\s"'])[^.[\]]+(?<![\s\\]))`;
 const DOT_STEP = new RegExp(String.raw`(?<dots>\.\.?)(?:${QUOTED_KEY}|${NAME})`, 'y');
 const BRACKET_STEP = new RegExp(
@@ -27,8 +29,8 @@ const BRACKET_STEP = new RegExp(
 /**
  * Parses a path. Filters, lenses, bulk edits and the console's JSON commands all use this parser.
  *
- * @param text `$.` in front may be left out, and `$` alone is the whole value
- * @returns null if the text is not a valid path
+ * @param text The leading `$.` is optional. `$` alone selects the whole value.
+ * @returns Null if the text is not a valid path.
  */
 export function parseJsonPath(text: string): JsonPath | null {
   const rest = /^\$(?:[.[]|$)/.test(text) ? text.slice(1) : /^[.[]/.test(text) ? text : `.${text}`;
@@ -52,7 +54,7 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | n
 /** Whether a path names a single field, which means that it has neither `*` nor `..`. */
 export const isDefinitePath = (path: JsonPath): boolean => path.every(({ key, deep }) => key !== null && !deep);
 
-/** @returns null unless the text is one object or array of JSON */
+/** Parses JSON into a syntax tree. Returns null unless the text is a single JSON object or array. */
 export function parseJson(text: string): JsonNode | null {
   if (!/^\s*[{[]/.test(text)) return null;
   const errors: ParseError[] = [];
@@ -60,7 +62,7 @@ export function parseJson(text: string): JsonNode | null {
     const root = parseTree(text, errors);
     return errors.length === 0 ? (root ?? null) : null;
   } catch (error) {
-    // Nested deeper than the stack.
+    // The JSON is nested so deeply that the parser overflowed the stack.
     if (error instanceof RangeError) return null;
     throw error;
   }
@@ -78,7 +80,7 @@ function membersOf({ type, children = [] }: JsonNode, key: JsonStep['key']): Jso
   );
 }
 
-/** The values at a path, in the order of the text. */
+/** Returns the values that match a path, in document order. */
 export function fieldsAt(root: JsonNode, path: JsonPath): JsonNode[] {
   let found = [root];
   for (const { key, deep } of path) {
@@ -89,6 +91,6 @@ export function fieldsAt(root: JsonNode, path: JsonPath): JsonNode[] {
   return found.sort((a, b) => a.offset - b.offset);
 }
 
-/** A string without its quotes; anything else as it is written. */
+/** Returns the content of a string without its quotes, or the source text of any other value. */
 export const fieldText = (text: string, { type, value, offset, length }: JsonNode): string =>
   type === 'string' ? (value as string) : text.slice(offset, offset + length);

@@ -1,6 +1,6 @@
 /**
- * Whether a node fits a filter, by as much as is known of it. Must hold: a verdict that was given on a part of a node
- * stands whatever the rest is, so that nothing has to be read once there is one.
+ * Evaluates a filter against a znode whose data may be only partly known. A result of true or false never changes when
+ * more data is read, so the caller can stop reading as soon as it has one.
  */
 
 import type { Acl } from '../model/acl.ts';
@@ -10,28 +10,28 @@ import { conditionsOf, type Bound, type Condition, type Filter } from './filter.
 import { fieldsAt, fieldText, parseJson } from './json-path.ts';
 import type { Span } from './text-pattern.ts';
 
-/** Null: it depends on what is not known. */
+/** Null means that the result depends on data that has not been read. */
 export type Verdict = boolean | null;
 
-/** Null is what is not known of it. */
+/** A znode to test against a filter. A null field is unknown. */
 export interface Candidate {
   readonly path: string;
   readonly kind: 'persistent' | 'ephemeral' | 'container' | 'ttl' | null;
   readonly stat: Stat | null;
   readonly acl: readonly Acl[] | null;
-  /** The value; empty where there is none. */
+  /** The znode's value as text. It is empty if the znode has no data. */
   readonly text: string | null;
-  /** Where `text` is decoded from something that has words of its own, as base64 has: those. */
+  /** The value before decoding, if the stored form is also text, such as base64. */
   readonly storedText?: string | undefined;
-  /** Of the value, for sources without stats. */
+  /** The size of the value, for sources that provide no stat. */
   readonly bytes?: number | undefined;
 }
 
 export interface Circumstances {
   readonly nowMs: number;
-  /** How far the person's clock is ahead of UTC. */
+  /** The offset of the user's time zone from UTC. */
   readonly zoneMinutes: number;
-  /** The sessions of each machine that the filter names. */
+  /** The session ids of each client IP address that the filter mentions. */
   readonly sessionsOf: ReadonlyMap<string, ReadonlySet<bigint>>;
   /** Set if the servers' connection lists may be incomplete. The machine of any other session is then unknown. */
   readonly listedSessions?: ReadonlySet<bigint> | undefined;
@@ -56,13 +56,13 @@ function combined(filter: Filter, judge: (condition: Condition) => Verdict): Ver
 export const verdictOn = (filter: Filter, node: Candidate, around: Circumstances): Verdict =>
   combined(filter, (condition) => meets(condition, node, around));
 
-/** Whether the node at a path, or anything below it, can fit. */
+/** Whether the znode at `path`, or any of its descendants, can match the filter. */
 export const mayLeadTo = (filter: Filter, path: string): boolean =>
   combined(filter, (condition) =>
     condition.on !== 'below' ? null : isWithin(path, condition.path) || (isWithin(condition.path, path) ? null : false),
   ) !== false;
 
-/** The deepest node at or below which everything lies that fits. */
+/** Returns the deepest path whose subtree contains all possible matches. */
 export function rootOf(filter: Filter): string {
   if (filter.on === 'below') return filter.path;
   if (filter.on === 'any') return topOf(filter.of.map(rootOf));
@@ -71,7 +71,7 @@ export function rootOf(filter: Filter): string {
     : '/';
 }
 
-/** Where a value has what the filter looks for. */
+/** Returns the range in a value that matches the filter, or null if there is none. */
 export function placeIn(filter: Filter, text: string): Span | null {
   for (const condition of conditionsOf(filter, true)) {
     const place = inValue(condition, text);
@@ -140,7 +140,10 @@ function isOwnedBy(machine: string, owner: bigint, { sessionsOf, listedSessions 
   return sessionsOf.get(machine)?.has(owner) === true;
 }
 
-/** What people call an entry: `digest:carl:hash` is `digest`, `carl` and `digest:carl`, too. */
+/**
+ * Returns the names by which a filter can refer to an ACL entry. For example, `digest`, `carl` and `digest:carl` all
+ * match `digest:carl:hash`.
+ */
 function namesOf({ id: { scheme, id } }: Acl): string[] {
   const user = scheme === 'digest' ? id.replace(/:.*/, '') : id;
   return [scheme, id, user, `${scheme}:${id}`, `${scheme}:${user}`];

@@ -1,4 +1,4 @@
-/** What may come next in a filter that is being typed, and what may have been meant by one that found nothing. */
+/** Provides autocompletion for filters, and suggests an alternative to a filter that has no matches. */
 
 import { visible } from '../model/visible-text.ts';
 import { conditionsOf, FILTER_KINDS, RIGHTS, WHENS, WORDS, type Filter } from './filter.ts';
@@ -8,10 +8,10 @@ import type { Expected } from './problem.ts';
 import { asToken, tokensOf } from './tokens.ts';
 
 export interface Offers {
-  /** Where the word begins that one of them takes the place of. */
+  /** The offset of the partial word that a completion replaces. */
   readonly start: number;
   readonly words: readonly string[];
-  /** A path is being typed there: its names are the tree's to offer. */
+  /** Whether a path is expected at the caret. The caller then suggests znode names from the tree. */
   readonly isPath: boolean;
 }
 
@@ -23,7 +23,10 @@ const CHOICES: Readonly<Partial<Record<Expected, readonly string[]>>> = {
   right: RIGHTS,
 };
 
-/** The same text anywhere in a value, where it was looked for in names alone, or as a whole value; else null. */
+/**
+ * Returns a filter that searches for the same text anywhere in a value. Returns null unless the given filter searches
+ * only names or paths, or compares the whole value.
+ */
 export function widerFilter(filter: Filter): string | null {
   const [only, second] = conditionsOf(filter, true).filter(({ on }) => on !== 'below');
   if (
@@ -37,7 +40,7 @@ export function widerFilter(filter: Filter): string | null {
   return `${root === '/' ? '' : `below ${asToken(visible(root))} `}value ${asToken(only.pattern.text)}`;
 }
 
-/** @param typed up to the caret */
+/** @param typed The filter text up to the caret. */
 export function offersFor(typed: string): Offers {
   const last = tokensOf(typed).at(-1);
   const start = last?.end === typed.length && last.kind !== 'sign' ? last.start : typed.length;

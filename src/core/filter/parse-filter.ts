@@ -1,4 +1,4 @@
-/** Reads a filter. `not` binds closest, then conditions side by side, then `or`. */
+/** Parses a filter. `not` has the highest precedence, followed by `and` (explicit or implicit), and then `or`. */
 
 import { parseAcl } from '../model/acl.ts';
 import { readVisible } from '../model/visible-text.ts';
@@ -33,15 +33,18 @@ import { tokensOf, type Token } from './tokens.ts';
 
 export const FILTER_LENGTH_MAX = 2_000;
 const WORD_NAMES = Object.keys(WORDS) as Word[];
-/** Words and signs of other tools. Taken for names they would find nothing, without a word why. */
+/**
+ * Keywords and operators of other search tools. The parser rejects them, because as znode names they would silently
+ * match nothing.
+ */
 const FOREIGN_WORD = /^(?:data|content|text|contains|type|grep|regex|modified|mtime|ctime|older|newer)$/i;
 const FOREIGN_SIGN = /^(?:[|&]+$|!)/;
 
 export type FilterReading = {
-  /** Where the filter's own words stand, as far as it was read. */ readonly words: readonly Span[];
+  /** The ranges of the keywords in the text, up to the point where parsing stopped. */ readonly words: readonly Span[];
 } & ({ readonly filter: Filter; readonly problem: null } | { readonly filter: null; readonly problem: FilterProblem });
 
-/** An empty text means every node. Never throws. */
+/** Parses a filter. An empty text matches every znode. A syntax error is returned in `problem` and never thrown. */
 export function parseFilter(text: string): FilterReading {
   if (text.length > FILTER_LENGTH_MAX)
     return {
@@ -105,7 +108,7 @@ class Parser {
     return this.#take(choices);
   }
 
-  /** The next token as `read` understands it. */
+  /** Consumes the next token and converts it with `read`. Fails if `read` returns null. */
   #read<T>(expected: Expected, read: (text: string, token: Token) => T | null): T {
     const token = this.#next;
     if (token === undefined || token.kind === 'sign') this.#fail(expected);
@@ -139,11 +142,11 @@ class Parser {
     return word === undefined ? this.#bare() : this.#condition(word);
   }
 
-  /** A text by itself is looked for in names, one with a slash in paths. */
+  /** Text without a keyword is matched against znode names, or against paths if it contains a slash. */
   #bare(): Condition {
     const token = this.#next;
     if (token === undefined || token.kind === 'sign' || this.#sees(['or', 'and'])) this.#fail('condition');
-    // Other tools write `name:x`, which would find nothing here without a word why.
+    // Other tools use the syntax `name:x`, which would silently match nothing here.
     const glued =
       token.kind === 'plain' ? WORD_NAMES.find((word) => token.text.toLowerCase().startsWith(`${word}:`)) : undefined;
     if (glued !== undefined) this.#fail('condition');

@@ -1,6 +1,6 @@
-/** What is wrong with a filter, and where. */
+/** Defines the error that describes a syntax error in a filter and its position. */
 
-/** What should have stood there, for the command line; the window has the same keys in its languages. */
+/** Describes what the parser expected, for CLI messages. The UI has translations under the same keys. */
 export const EXPECTED = {
   condition: 'a condition, such as name *.json',
   word: 'one of name, value, below, path, kind, size, children, changed, created, age, owner, acl, version',
@@ -26,7 +26,7 @@ export type Expected = keyof typeof EXPECTED;
 export class FilterProblem extends Error {
   override readonly name = 'FilterProblem';
   readonly expected: Expected;
-  /** The place in the text; both are its length where something is missing at the end. */
+  /** The range of the error in the text. If the text ends too early, `start` and `end` both equal its length. */
   readonly start: number;
   readonly end: number;
 

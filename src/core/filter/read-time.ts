@@ -1,4 +1,4 @@
-/** A point in time as people type it. */
+/** Parses a point in time that a user has typed. */
 
 import { readAmount, readDate, SPANS } from './amounts.ts';
 
@@ -6,10 +6,11 @@ const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
 
 /**
- * `2026-01-31 14:05`, with `Z` or `+08:00` or in local time; `14:05:09`, `today`, `yesterday 14:05`; `2h`, `10 min ago`, `now`.
+ * Parses a date (`2026-01-31 14:05`, in local time or with `Z` or `+08:00`), a recent time (`14:05:09`, `today`,
+ * `yesterday 14:05`) or a relative time (`2h`, `10 min ago`, `now`).
  *
- * @param zoneMinutesAt how far local time is ahead of UTC at a time
- * @returns ms since 1970; null for what is none of these
+ * @param zoneMinutesAt Returns the offset of local time from UTC at a given time.
+ * @returns Unix time in milliseconds, or null if the input has none of these forms.
  */
 export function readTime(typed: string, nowMs: number, zoneMinutesAt: (atMs: number) => number): number | null {
   const text = typed

@@ -1,6 +1,6 @@
 /**
- * What is looked for in a text. Must hold: the time grows with the text alone. That is why patterns and expressions run on
- * RE2: one `(a+)+$` in JavaScript's own engine would hold the app until all its sessions have expired.
+ * Provides the text patterns that filters use. Matching must take linear time, so globs and regular expressions run on
+ * RE2. In JavaScript's own engine, a pattern such as `(a+)+$` would block the app until all its sessions expired.
  */
 
 import { RE2JS } from 're2js';
@@ -13,13 +13,13 @@ export interface Span {
 
 export interface TextPattern {
   readonly how: 'contains' | 'equals' | 'differs' | 'glob' | 'expression';
-  /** As it was typed. */
+  /** The pattern as the user typed it. */
   readonly text: string;
-  /** The first place that fits. */
+  /** Returns the first match, or null if there is none. */
   find(text: string): Span | null;
 }
 
-/** A text as the expression that matches it. */
+/** Escapes a text so that a regular expression matches it literally. */
 export const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 const whole = (text: string, fits: boolean): Span | null => (fits ? { start: 0, end: text.length } : null);
 
@@ -46,7 +46,11 @@ export const otherThan = (text: string): TextPattern => ({
   find: (other) => whole(other, other !== text),
 });
 
-/** @returns null when it is no expression of RE2. `^` and `$` are the ends of lines */
+/**
+ * Compiles a regular expression with RE2. By default, `^` and `$` match at line boundaries.
+ *
+ * @returns Null if the text is not valid RE2 syntax.
+ */
 export function compileExpression(text: string, flags = RE2JS.MULTILINE): RE2JS | null {
   try {
     return RE2JS.compile(text, flags);
@@ -55,7 +59,7 @@ export function compileExpression(text: string, flags = RE2JS.MULTILINE): RE2JS 
   }
 }
 
-/** @returns null as compileExpression */
+/** @returns Null if the text is not valid RE2 syntax. */
 export function matching(text: string): TextPattern | null {
   const expression = compileExpression(text);
   return (
@@ -70,7 +74,10 @@ export function matching(text: string): TextPattern | null {
   );
 }
 
-/** Reads the `\uXXXX` escapes of a displayed name in a glob. An escaped backslash must not escape what follows it. */
+/**
+ * Decodes the `\uXXXX` escapes with which znode names are displayed. A decoded backslash is doubled, so that it does
+ * not escape the next character of the glob.
+ */
 export function readVisibleGlob(typed: string): string {
   return typed.replace(/\\u[\da-f]{4}|\\[^]/gi, (piece) => {
     const character = readVisible(piece);
@@ -79,10 +86,11 @@ export function readVisibleGlob(typed: string): string {
 }
 
 /**
- * A pattern of the shell for the whole text: `*`, `?`, `[a-z]`, `[!a-z]`, `{json,yaml}`.
+ * Creates a shell-style glob that must match the whole text. It supports `*`, `?`, `[a-z]`, `[!a-z]` and `{json,yaml}`.
  *
- * @param ofPath `*` stays within one name, `**` goes through any number; one that does not begin at the root may begin anywhere
- * @returns null for a range that runs backwards
+ * @param isPath If true, `*` matches within one path segment and `**` across segments. A pattern without a leading
+ *   slash may then start at any depth.
+ * @returns Null if a character range is reversed, such as `[z-a]`.
  */
 export function glob(text: string, anyCase: boolean, ofPath: boolean): TextPattern | null {
   const one = ofPath ? '[^/]' : '.';

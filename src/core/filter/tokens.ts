@@ -1,18 +1,24 @@
-/** The text of a filter in pieces. It never fails: a filter is drawn and completed while it is half typed. */
+/**
+ * Splits a filter into tokens. Tokenizing never fails, because an incomplete filter still needs highlighting and
+ * autocompletion.
+ */
 
 export interface Token {
-  /** `unclosed`: quoted, up to the end of the text. */
+  /** `unclosed` is a quoted string without a closing quote. `sign` is an operator or a parenthesis. */
   readonly kind: 'plain' | 'quoted' | 'unclosed' | 'sign';
-  /** Without its quotes. */
+  /** The text of the token without its quotes. */
   readonly text: string;
   readonly start: number;
   readonly end: number;
 }
 
-/** Chats and Chinese keyboards make quotes curly. */
+/** Curly quotes are accepted, because chat apps and Chinese input methods produce them. */
 const CLOSING: Readonly<Record<string, string>> = { '"': '"', "'": "'", '“': '”', '‘': '’' };
 const SIGN = /[<>!]=|==|[<>=~()]/y;
-/** A sign ends these without a blank, as in `size>1kB`; other text keeps its signs, as `port=2181` does. */
+/**
+ * These keywords end at an operator even without whitespace, as in `size>1kB`. Other text, such as `port=2181`, stays
+ * one token.
+ */
 const BEFORE_SIGN =
   /(?:name|path|value|kind|size|children|age|owner|version)(?=[<>=~]|!=)|\$(?=[.[])(?:\[[^\]]*\]|[^\s()<>=~!])+/iy;
 const PLAIN = /[^\s()]+/y;
@@ -36,13 +42,16 @@ export function tokensOf(text: string): Token[] {
 function unquotedAt(text: string, start: number, before: Token | undefined): Token | null {
   const sign = foundAt(SIGN, text, start);
   if (sign !== undefined) return { kind: 'sign', text: sign === '==' ? '=' : sign, start, end: start + sign.length };
-  // In `value version=2` the second word is what is looked for.
+  // In `value version=2`, `version=2` is the search text and not a condition.
   const isSought = before?.kind === 'plain' && /^(?:name|path|value)$/i.test(before.text) && text[start] !== '$';
   const plain = (isSought ? undefined : foundAt(BEFORE_SIGN, text, start)) ?? foundAt(PLAIN, text, start);
   return plain === undefined ? null : { kind: 'plain', text: plain, start, end: start + plain.length };
 }
 
-/** A quote within quotes is doubled, so that backslashes are left to expressions and paths of Windows. */
+/**
+ * A quote inside a quoted string is escaped by doubling it. Backslashes stay literal, for regular expressions and
+ * Windows paths.
+ */
 function quotedAt(text: string, start: number, closing: string): Token {
   let end = text.indexOf(closing, start + 1);
   while (end >= 0 && text[end + 1] === closing) end = text.indexOf(closing, end + 2);
@@ -55,9 +64,9 @@ function quotedAt(text: string, start: number, closing: string): Token {
   };
 }
 
-/** Any text as one token that means it to the letter. */
+/** Quotes a text so that a filter reads it as one literal token. */
 export const quoted = (text: string): string => `"${text.replaceAll('"', '""')}"`;
 
-/** The same without quotes where it needs none. */
+/** Quotes a text for use in a filter, unless it is already a valid single token. */
 export const asToken = (text: string): string =>
   /^[\p{L}\p{N}/_.*?-][\p{L}\p{N}/_.*?:%@-]*$/u.test(text) && !/^(?:like|contains)$/i.test(text) ? text : quoted(text);

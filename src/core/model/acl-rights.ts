@@ -1,6 +1,6 @@
 /**
- * What a session may do by an ACL, as far as its identities are known (ZooKeeperServer.checkACL).
- * True and false are certain; null is "cannot be told from here".
+ * Determines what an ACL allows a session to do, based on the session's known identities (ZooKeeperServer.checkACL).
+ * True and false are certain. Null means that the client cannot determine the result.
  */
 
 import { Perms, equalIds, type Acl, type Id } from './acl.ts';
@@ -19,7 +19,7 @@ export function listCertainIdentities({ own, reported }: SessionIdentities): Id[
   return [...own, ...(reported ?? []).filter(({ scheme }) => scheme !== 'digest')];
 }
 
-/** Whether an `auth` entry stands for this identity (AuthenticationProvider.isAuthenticated). */
+/** Whether an `auth` ACL entry expands to this identity (AuthenticationProvider.isAuthenticated). */
 export function isLogin({ scheme }: Id): boolean {
   return scheme !== 'world' && scheme !== 'ip' && scheme !== 'super';
 }
@@ -32,14 +32,14 @@ export function listLogins(session: SessionIdentities): Id[] {
 export interface Rights {
   readonly read: boolean | null;
   readonly write: boolean | null;
-  /** To create children. */
+  /** The permission to create children. */
   readonly create: boolean | null;
-  /** To delete children. */
+  /** The permission to delete children. */
   readonly delete: boolean | null;
   readonly admin: boolean | null;
 }
 
-/** The rights that an ACL gives on its node and to the node's children. */
+/** Returns the permissions that an ACL grants to a session with these identities. */
 export function rightsOf(acl: readonly Acl[], identities: SessionIdentities): Rights {
   const may = (perm: number): boolean | null => permits(acl, perm, identities);
   return {
@@ -52,7 +52,7 @@ export function rightsOf(acl: readonly Acl[], identities: SessionIdentities): Ri
 }
 
 function permits(acl: readonly Acl[], perm: number, identities: SessionIdentities): boolean | null {
-  // An empty list allows everything, and whoever holds an id of scheme super may do anything.
+  // An empty ACL allows everything, and a session with a `super` identity bypasses all checks.
   if (acl.length === 0 || identities.reported?.some((id) => id.scheme === 'super') === true) return true;
   let unsure = false;
   for (const entry of acl) {
@@ -72,11 +72,14 @@ function holds(id: Id, identities: SessionIdentities): boolean | null {
   if (reported === undefined) return null;
   if (id.scheme === 'ip') return holdsIp(id.id, reported);
   if (id.scheme === 'sasl' || id.scheme === 'x509') return reported.some((known) => known.id === id.id);
-  // A provider of its own may match in ways that are not known here.
+  // A custom authentication provider may use matching rules that the client does not know.
   return reported.length === 0 ? false : null;
 }
 
-/** The hash may be masked, or made with another algorithm than SHA-1: with the same user it cannot be told. */
+/**
+ * Returns null if the session has a digest for the same user, because the hash may be masked or may use an algorithm
+ * other than SHA-1.
+ */
 function holdsDigest(id: Id, identities: SessionIdentities): boolean | null {
   const user = userOf(id.id);
   const known = [...identities.own, ...(identities.reported ?? [])];

@@ -1,4 +1,4 @@
-/** An ACL as one argument of a console command. */
+/** Parses and formats an ACL as a single argument of a console command. */
 
 import { formatAcl, type Acl } from './acl.ts';
 
@@ -6,7 +6,7 @@ import { formatAcl, type Acl } from './acl.ts';
  * Splits an ACL argument into its entries. They are separated by commas (zkCli) or spaces (zk_shell), or listed as a
  * JSON array of strings. An id may contain commas and spaces too, as the name in a certificate does.
  *
- * @returns the entries, and whether their boundaries were explicit
+ * @returns The entries, and whether they were given as a JSON array.
  */
 export function splitAclEntries(text: string): { readonly entries: string[]; readonly explicit: boolean } {
   const listed = parseStringArray(text);

@@ -1,4 +1,4 @@
-/** Access control: permissions, identities, entries, and their text forms (ZooDefs.Perms). */
+/** Defines ACL permissions (ZooDefs.Perms), identities and entries, and converts them to and from text. */
 
 export const Perms = { READ: 1, WRITE: 2, CREATE: 4, DELETE: 8, ADMIN: 16, ALL: 31 } as const;
 
@@ -6,27 +6,27 @@ export const Perms = { READ: 1, WRITE: 2, CREATE: 4, DELETE: 8, ADMIN: 16, ALL: 
 export type Perm = 1 | 2 | 4 | 8 | 16;
 
 export interface Id {
-  /** world, auth, digest, ip, x509, sasl, ... */
+  /** The authentication scheme, such as world, auth, digest, ip, x509 or sasl. */
   readonly scheme: string;
   readonly id: string;
 }
 
 export interface Acl {
-  /** A sum of Perms. */
+  /** A bit mask of `Perms` values. */
   readonly perms: number;
   readonly id: Id;
 }
 
 export const ANYONE: Id = { scheme: 'world', id: 'anyone' };
-/** ZooDefs.Ids.AUTH_IDS: stands for whoever the connection has authenticated as. */
+/** Represents all identities that the connection has authenticated as (ZooDefs.Ids.AUTH_IDS). */
 export const AUTH_ID: Id = { scheme: 'auth', id: '' };
 export const OPEN_ACL: readonly Acl[] = [{ perms: Perms.ALL, id: ANYONE }];
 export const READ_ACL: readonly Acl[] = [{ perms: Perms.READ, id: ANYONE }];
 export const CREATOR_ALL_ACL: readonly Acl[] = [{ perms: Perms.ALL, id: AUTH_ID }];
 
 /**
- * Schemes of ACLs under which every server refuses credentials, and ends the connection: `world` and `auth` have no
- * provider, and SASL is a login of its own (SASLAuthenticationProvider.handleAuthentication).
+ * Whether every server rejects `addAuth` for this scheme and closes the connection. `world` and `auth` have no
+ * provider, and SASL uses its own handshake (SASLAuthenticationProvider.handleAuthentication).
  */
 export const takesNoCredentials = (scheme: string): boolean =>
   scheme === 'world' || scheme === 'auth' || scheme === 'sasl';
@@ -39,7 +39,7 @@ const LETTERS: readonly (readonly [string, number])[] = [
   ['a', Perms.ADMIN],
 ];
 
-/** Letters in zkCli's order, `cdrwa`; empty for no permission. */
+/** Formats permissions as letters in zkCli's order, `cdrwa`. Returns an empty string if no bit is set. */
 export function formatPerms(perms: number): string {
   return LETTERS.filter(([, bit]) => (perms & bit) !== 0)
     .map(([letter]) => letter)
@@ -47,9 +47,9 @@ export function formatPerms(perms: number): string {
 }
 
 /**
- * Reads permission letters in any order.
+ * Parses permission letters in any order.
  *
- * @returns null when a letter is none of c, d, r, w, a
+ * @returns Null if the text has a letter other than c, d, r, w or a.
  */
 export function parsePerms(text: string): number | null {
   let perms = 0;
@@ -61,15 +61,15 @@ export function parsePerms(text: string): number | null {
   return perms;
 }
 
-/** `scheme:id:perms`, as zkCli writes an entry. */
+/** Formats an entry as `scheme:id:perms`, as zkCli does. */
 export function formatAcl(acl: Acl): string {
   return `${acl.id.scheme}:${acl.id.id}:${formatPerms(acl.perms)}`;
 }
 
 /**
- * Reads `scheme:id:perms`; the id may hold colons (digest, IPv6).
+ * Parses `scheme:id:perms`. The id may contain colons, as digests and IPv6 addresses do.
  *
- * @returns null when it is not of that form
+ * @returns Null if the text does not have that form.
  */
 export function parseAcl(text: string): Acl | null {
   const first = text.indexOf(':');
@@ -95,8 +95,8 @@ export function equalAcls(a: readonly Acl[], b: readonly Acl[]): boolean {
 }
 
 /**
- * Whether digest ids came back masked: without ADMIN a server writes `user:x` for `user:<hash>`
- * (FinalRequestProcessor). A hash is 20 bytes or more, so that `x` is never one.
+ * Whether the server masked a digest id. A client without ADMIN permission receives `user:x` instead of `user:<hash>`
+ * (FinalRequestProcessor). A real hash has at least 20 bytes, so it is never `x`.
  */
 export function isMasked(acl: readonly Acl[]): boolean {
   return acl.some(({ id }) => id.scheme === 'digest' && id.id.endsWith(':x'));

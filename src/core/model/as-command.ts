@@ -1,4 +1,4 @@
-/** What was done in the window, as the line that does the same in the console. */
+/** Formats an action from the UI as the equivalent console command. */
 
 import { toBase64 } from '../base/base64.ts';
 import { utf8Text } from '../base/text.ts';
@@ -10,13 +10,18 @@ import { QUOTA_FLAGS } from './quota-nodes.ts';
 import { visible } from './visible-text.ts';
 import { nodeName } from './zpath.ts';
 
-/** A longer value is named as a file: the feed holds thousands of these lines. */
+/** A longer value is shown as a file reference, because the activity feed holds thousands of these commands. */
 const INLINE_BYTES_MAX = 4_096;
 
-/** The console reads `\uXXXX` escapes in a path even inside quotes, so a path is written as it is displayed. */
+/**
+ * The console decodes `\uXXXX` escapes in a path even inside quotes, so the path is written in its escaped display
+ * form.
+ */
 const pathWord = (path: string): string => quoteWord(visible(path));
 
-/** The name of a file, as in `json://FILE`, has no such escapes. */
+/**
+ * The console does not decode `\uXXXX` escapes in a file name such as `json://FILE`, so only znode paths are escaped.
+ */
 const endWord = (end: string): string => (end.startsWith('/') ? pathWord(end) : quoteWord(end));
 
 /** `@-` would read standard input, and `@` alone would be stored as the value. */
@@ -59,13 +64,16 @@ export const asCommand = {
     data === null ? `zero ${pathWord(path)}` : `set ${pathWord(path)} ${valueWords(path, data)}`,
   setAcl: (path: string, acl: readonly Acl[], recursive = false): string =>
     `setAcl ${recursive ? '-R ' : ''}${pathWord(path)} ${aclWord(acl)}`,
-  /** @param replaces whether the path has a quota, whose other limits `setquota` would keep */
+  /**
+   * @param replaces Whether the path already has a quota. It is deleted first, because `setquota` would keep its other
+   *   limits.
+   */
   quota(path: string, limits: ReadonlyMap<string, number>, replaces: boolean): string {
     const flags = QUOTA_FLAGS.flatMap(([flag, key]) => (limits.has(key) ? [`${flag} ${limits.get(key)}`] : []));
     return [...(replaces ? ['delquota'] : []), ...(flags.length > 0 ? [`setquota ${flags.join(' ')}`] : [])]
       .map((each) => `${each} ${pathWord(path)}`)
       .join('; ');
   },
-  /** A command with its flags, on these paths. */
+  /** Formats a command, which may include flags, followed by the given paths. */
   on: (command: string, paths: readonly string[]): string => [command, ...paths.map(endWord)].join(' '),
 } as const;

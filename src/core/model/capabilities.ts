@@ -56,13 +56,16 @@ export const KEEPER_FLAGS_PATH = '/keeper/feature_flags';
 export interface FeatureRule {
   /** Completes the sentence "The server does not support …". */
   readonly label: string;
-  /** The first ZooKeeper release that has it. Absent if every supported release has it. */
+  /** The first ZooKeeper release with this feature. Absent if every supported release has it. */
   readonly since?: string;
-  /** The bit of `/keeper/feature_flags` that announces it. Keeper lacks a feature without this and `keeperSince`. */
+  /**
+   * The bit in `/keeper/feature_flags` that announces the feature. If both this and `keeperSince` are absent, Keeper
+   * does not support the feature.
+   */
   readonly keeperFlag?: number;
-  /** The first Keeper release that has it, for a feature without a flag. */
+  /** The first Keeper release with this feature, if the feature has no flag. */
   readonly keeperSince?: string;
-  /** Every member of the ensemble must understand it, because it becomes a transaction. */
+  /** Whether every member of the ensemble must support the feature, because it creates a transaction. */
   readonly replicated?: true;
 }
 
@@ -96,7 +99,7 @@ export const FEATURES = Object.keys(RULES) as readonly Feature[];
 /** What a server has revealed about itself. A field is absent until it has been read. */
 export interface ServerEvidence {
   readonly product: ServerProduct;
-  /** From `srvr`, such as `3.8.0`. Null if the reply had none. */
+  /** The version from `srvr`, such as `3.8.0`. Null if the reply had none. */
   readonly version?: string | null;
   /** Whether `srvr` reported standalone mode. */
   readonly standalone?: boolean;
@@ -110,7 +113,7 @@ export interface ServerEvidence {
 
 export interface ServerCapabilities extends ServerTraits {
   readonly product: ServerProduct;
-  /** Such as `3.8.0`. Null if it is not known. */
+  /** The server version, such as `3.8.0`. Null if it is not known. */
   readonly version: string | null;
   readonly features: Readonly<Record<Feature, Support>>;
 }
@@ -128,7 +131,10 @@ export function compareVersions(a: string, b: string): number {
 const isBefore = (version: string | null | undefined, other: string): boolean =>
   typeof version === 'string' && compareVersions(version, other) < 0;
 
-/** The evidence in a reply to `srvr`. Null if the server refused the command or is not serving. */
+/**
+ * Extracts the product, version and mode from a `srvr` reply. Returns null if the server refused the command or is not
+ * serving.
+ */
 export function readSrvrEvidence(reply: string): ServerEvidence | null {
   const [, name, version] = /^(Zookeeper|ClickHouse Keeper) version: v?(\d+(?:\.\d+)+)/im.exec(reply) ?? [];
   if (name === undefined || version === undefined) return null;
@@ -147,8 +153,8 @@ export function deriveCapabilities(evidence: ServerEvidence): ServerCapabilities
 function deriveZooKeeperSupport({ since, replicated }: FeatureRule, evidence: ServerEvidence): Support {
   const { version = null, standalone = false, configZnode, oldestPeerVersion } = evidence;
   if (since === undefined) return 'yes';
-  // This znode is read in the session, so it overrules a `srvr` that a load balancer sent to another server. The only
-  // newer server without it is a standalone one that still has its data from 3.4.
+  // The config znode is read through the session, so it is more reliable than `srvr`, which a load balancer may route
+  // to another server. A server newer than 3.4 lacks the znode only if it is standalone and still has its 3.4 data.
   if (configZnode === 'missing' && !standalone) return 'no';
   if (replicated === true && isBefore(oldestPeerVersion, since)) return 'no';
   if (version !== null) return isBefore(version, since) ? 'no' : 'yes';
@@ -187,7 +193,10 @@ export function nameLimitingServer(feature: Feature, evidence: ServerEvidence): 
   return `ZooKeeper ${older ?? (configZnode === 'missing' ? '3.4' : '')}`.trimEnd();
 }
 
-/** The client did not send a request, because the server lacks a feature. The code is the one a server would use. */
+/**
+ * Thrown instead of sending a request that the server does not support. It has the error code that a server would
+ * return.
+ */
 export class UnsupportedError extends KeeperError {
   readonly feature: Feature;
   readonly reason: Reason;

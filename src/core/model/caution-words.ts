@@ -1,4 +1,4 @@
-/** What is to be known of a job although nothing failed, for the sentences of window, console and command line. */
+/** Prepares the messages for the warnings of a successful job. The UI, the console and the CLI share this code. */
 
 import { visible } from './visible-text.ts';
 
@@ -9,7 +9,7 @@ interface Told {
   readonly more?: true | undefined;
 }
 
-/** Which sentence it is, and the nodes that it names, as paths are shown. */
+/** Returns the message key for a warning, and the affected paths formatted for display. */
 export function cautionWords({ kind, path, others = [], more }: Told): {
   readonly key: Told['kind'] | 'moreSecrets';
   readonly paths: string;

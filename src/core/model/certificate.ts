@@ -1,37 +1,36 @@
-/** What a server shows of itself over TLS, for people to read: names, dates, who signed it, and what is wrong with it. */
+/** Describes a server's TLS certificates for display: names, validity dates, issuers and verification problems. */
 
-/** One certificate of a chain. */
+/** One certificate in a chain. */
 export interface Certificate {
-  /** The subject's common name, or all of the subject where it has none. */
+  /** The subject's common name, or the full subject if it has no common name. */
   readonly subject: string;
-  /** Host names and addresses that it is for. */
+  /** The host names and IP addresses for which the certificate is valid. */
   readonly names: readonly string[];
   readonly issuer: string;
-  /** Wall clock, ms. */
+  /** The start of the validity period, as Unix time in milliseconds. */
   readonly fromMs: number;
-  /** Wall clock, ms. */
+  /** The end of the validity period, as Unix time in milliseconds. */
   readonly untilMs: number;
-  /** SHA-256 of the whole certificate: upper-case hexadecimal pairs with colons. */
+  /** The SHA-256 hash of the certificate, as uppercase hex pairs separated by colons. */
   readonly fingerprint: string;
-  /** The whole certificate in PEM. */
+  /** The certificate in PEM format. */
   readonly pem: string;
 }
 
 /**
- * Why a certificate is refused: it is for other names, its dates do not fit (each may be any certificate of the
- * chain), nobody trusted has signed it, it signed itself, or anything else that the library said.
+ * The reason why a certificate was rejected. `name` is a host name mismatch. `expired` and `notYetValid` may refer to
+ * any certificate in the chain. `other` covers all remaining errors of the TLS library.
  */
 export type CertificateProblem = 'name' | 'expired' | 'notYetValid' | 'untrusted' | 'selfSigned' | 'other';
 
-/** What a TLS handshake showed. */
 export interface CertificateReport {
-  /** The host that was asked for, whatever way led there. */
+  /** The requested host name, even if the connection went through a tunnel. */
   readonly host: string;
-  /** Such as `TLSv1.3`. */
+  /** The negotiated protocol, such as `TLSv1.3`. */
   readonly protocol: string;
-  /** The server's own first, then who signed it. */
+  /** The server's certificate, followed by its issuers. */
   readonly chain: readonly Certificate[];
   readonly problem: CertificateProblem | null;
-  /** Whether a person has accepted this certificate for this server, in spite of the problem. */
+  /** Whether the user has accepted this certificate for this server despite the problem. */
   readonly accepted: boolean;
 }

@@ -1,16 +1,19 @@
-/** What the name of a server stands for in a Kubernetes cluster, by the rules of the cluster's DNS. */
+/** Maps a server's host name to a Kubernetes service or pod, following the naming rules of the cluster DNS. */
 
-/** The name of a namespace or a service (RFC 1123). */
+/** Matches a valid name of a Kubernetes namespace or service (RFC 1123). */
 export const DNS_LABEL = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
 export interface ClusterTarget {
   readonly kind: 'service' | 'pod';
   readonly name: string;
-  /** Null: that of the connection. */
+  /** Null means the namespace that is configured for the connection. */
   readonly namespace: string | null;
 }
 
-/** @returns what it may be, the likelier first; nothing for an address, or a name that no cluster has */
+/**
+ * Returns the services and pods that the host name may refer to, most likely first. The list is empty for an IP
+ * address, and for a name that is not valid in cluster DNS.
+ */
 export function clusterTargets(host: string): ClusterTarget[] {
   const labels = host.toLowerCase().replace(/\.$/, '').split('.');
   if (host === 'localhost' || !labels.every((label) => DNS_LABEL.test(label))) return [];
@@ -20,7 +23,7 @@ export function clusterTargets(host: string): ClusterTarget[] {
   if (fourth === 'svc') return [pod(third)];
   if (third === 'svc') return [service(second)];
   if (third !== null) return fourth === undefined ? [pod(third)] : [];
-  // The pods of a StatefulSet end in their number.
+  // The pod names of a StatefulSet end with an ordinal number.
   if (/-\d+$/.test(name)) return [pod(null), service(second)];
   return second === null ? [service(null), pod(null)] : [service(second)];
 }

@@ -1,12 +1,12 @@
 /**
- * The words of the console's commands, read and written. Quotes are a POSIX shell's, with three exceptions that keep
- * what people type into zkCli whole: a word that begins with a bracket is JSON and keeps its quotes, a backslash before
- * a letter or digit stays, and `;` within a word stays (`server.1=a:2888:3888;2181`). Nothing is expanded.
+ * Tokenizes and quotes the arguments of console commands. Quoting follows the POSIX shell, with three exceptions for
+ * compatibility with zkCli input. A word that starts with a bracket is JSON and keeps its quotes. A backslash before a
+ * letter or digit is literal. A `;` inside a word is literal (`server.1=a:2888:3888;2181`). Nothing is expanded.
  */
 
 export interface CommandWord {
   readonly text: string;
-  /** It begins without a quote, so that it may be a flag or name a file. */
+  /** Whether the token starts unquoted. Only such a token can be a flag or a file reference. */
   readonly plain: boolean;
   /** The word as a Windows file name, if that differs from `text`. See windows-words.ts. */
   readonly windowsText?: string;
@@ -15,15 +15,15 @@ export interface CommandWord {
 }
 
 export interface CommandWords {
-  /** The last one is empty where the text ends between two commands. */
+  /** The tokens of each command. The last command is empty if the text ends after a command separator. */
   readonly commands: readonly (readonly CommandWord[])[];
-  /** The quote or backslash within which the text ends. */
+  /** The unclosed quote or trailing backslash at the end of the text. Null if the text is complete. */
   readonly open: string | null;
 }
 
-/** Blanks, also those that pages and input methods put in their place; a line that goes on; a comment. */
+/** Matches whitespace (including Unicode spaces from web pages and input methods), a line continuation or a comment. */
 const GAP = /(?:[ \t\r\u00a0\u3000\ufeff]|\\\r?\n)+|#(?=[\s!#\u4e00-\u9fff]|$)[^\n]*/y;
-/** Before a command: any comment, and a prompt as it is copied out of a tutorial. */
+/** Matches text to skip before a command: a comment, or a prompt that was copied from a tutorial. */
 const LEAD = /#[^\n]*|[$>] |\[zk(?:shell)?: ?[^\]\n]*\]/y;
 const WORD_END = /[ \t\r\n\u00a0]|;(?=\s|$)|$/y;
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -42,7 +42,7 @@ function lengthAt(pattern: RegExp, text: string, at: number): number | null {
   return pattern.exec(text)?.[0].length ?? null;
 }
 
-/** Splits a text into commands, at line ends and at a `;` that ends a word. */
+/** Splits a text into tokenized commands. A command ends at a line break, or at a `;` at the end of a word. */
 export function splitCommands(text: string): CommandWords {
   let words: CommandWord[] = [];
   const commands = [words];
@@ -113,7 +113,10 @@ function readWindowsWord(source: string): string {
   return word;
 }
 
-/** Behind the bracket that closes the one at `start`, within its line; `start` where there are no such. */
+/**
+ * Returns the offset after the bracket that closes the one at `start`. Returns `start` if there is no opening bracket,
+ * or if it is not closed on the same line.
+ */
 function bracketsEnd(text: string, start: number): number {
   if (text[start] !== '{' && text[start] !== '[') return start;
   let depth = 0;
@@ -140,7 +143,7 @@ function readPiece(text: string, at: number): Piece {
     : { text: next === '\n' ? '' : next, end: at + 2, open: null };
 }
 
-/** @param unescape null where a backslash is a letter like any other */
+/** @param unescape Decodes the escapes in the quoted text. Null means that a backslash is an ordinary character. */
 function readQuoted(text: string, start: number, quote: string, unescape: ((inner: string) => string) | null): Piece {
   let at = start;
   while (at < text.length && text[at] !== quote) at += unescape !== null && text[at] === '\\' ? 2 : 1;
@@ -157,7 +160,7 @@ const unescaped = (inner: string): string =>
     code.length > 1 ? String.fromCharCode(Number.parseInt(code.slice(1), 16)) : (ESCAPES[code] ?? whole),
   );
 
-/** A text as one word on one line, which is taken for no flag and no file. */
+/** Quotes a text as a single-line argument that cannot be mistaken for a flag or a file reference. */
 export function quoteWord(text: string): string {
   if (/^[\p{L}\p{N}_/.][\p{L}\p{N}_/.:,=+%@-]*$/u.test(text)) return text;
   if (!/['\p{C}\p{Zl}\p{Zp}]/u.test(text)) return `'${text}'`;

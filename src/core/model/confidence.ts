@@ -1,4 +1,4 @@
-/** The evidence rule that every finding, view and command follows. docs/findings.md explains it to users. */
+/** Defines the confidence levels that every finding, view and command uses. docs/findings.md explains them to users. */
 
 /**
  * From the strongest to the weakest:
@@ -9,7 +9,10 @@
 export const CONFIDENCE_LEVELS = ['confirmed', 'inferred', 'unknown'] as const;
 export type Confidence = (typeof CONFIDENCE_LEVELS)[number];
 
-/** A conclusion is only as certain as the weakest statement that it depends on. Without any, it is confirmed. */
+/**
+ * Returns the weakest of the levels, because a conclusion is only as certain as its weakest premise. Returns
+ * `confirmed` for an empty list.
+ */
 export function weakestConfidence(levels: readonly Confidence[]): Confidence {
   return CONFIDENCE_LEVELS.findLast((level) => levels.includes(level)) ?? 'confirmed';
 }

@@ -1,7 +1,7 @@
 /**
- * Connect strings, as people type and paste them: `host:port,host:port/chroot` to servers and a chroot. The rules stand
- * in docs/connections.md. What Apache's ConnectStringParser takes is read as there, but for what nobody means by it: a
- * chroot that holds more servers. Must hold: nothing is guessed; reading takes time by the length of the text alone.
+ * Parses a typed or pasted connect string (`host:port,host:port/chroot`) into servers and a chroot. docs/connections.md
+ * lists the rules. The result matches Apache's ConnectStringParser, except when the chroot contains more servers, which
+ * is never intended. Ambiguous input is rejected, and parsing takes linear time.
  */
 
 import { addressBytes } from './ip-address.ts';
@@ -9,17 +9,20 @@ import { splitAddress, type HostPort } from './server-names.ts';
 import { pathFault, pathProblem } from './zpath.ts';
 
 export const DEFAULT_PORT = 2181;
-/** In characters: hundreds of servers with long names. What is longer is a file that somebody pasted. */
+/**
+ * The limit in characters. It allows hundreds of servers with long names; longer input is probably a file that was
+ * pasted by mistake.
+ */
 export const CONNECT_STRING_MAX = 16_384;
 
 export interface ConnectTarget {
-  /** Each once, in their order. */
+  /** The servers in input order, without duplicates. */
   readonly servers: readonly HostPort[];
-  /** Empty for none, else a path such as `/app`. */
+  /** A path such as `/app`, or an empty string if there is no chroot. */
   readonly chroot: string;
 }
 
-/** What is wrong with a connect string, and with which part of it: for whoever words it in another language. */
+/** Describes why a connect string is invalid, in a form that can be translated. `entry` is the invalid part. */
 export interface ConnectFault {
   readonly what:
     | 'required'
@@ -40,23 +43,29 @@ export type ConnectReading =
   | {
       readonly ok: true;
       readonly target: ConnectTarget;
-      /** The same as every client of ZooKeeper reads it. What was plain already is unchanged. */
+      /**
+       * The connect string in the standard form that every ZooKeeper client accepts. Standard input is returned
+       * unchanged.
+       */
       readonly text: string;
     }
   | { readonly ok: false; readonly fault: ConnectFault };
 
-/** Signs between servers, with those of Chinese keyboards. A node's name may hold all but the line ends. */
+/**
+ * Matches the separators between servers, including full-width Chinese punctuation. A znode name may contain all of
+ * them except line breaks.
+ */
 const BETWEEN = /[\s,;，；、]+/;
-/** They come along from web pages and chats, and nobody sees them. */
+/** Matches zero-width characters, which get copied unnoticed from web pages and chats. */
 const INVISIBLE = /[\u200B\u2060\uFEFF]/g;
 const CLOSING: Readonly<Record<string, string>> = { '"': '"', "'": "'", '`': '`', '“': '”', '‘': '’' };
 const HOST = /^[\p{L}\p{N}_](?:[\p{L}\p{M}\p{N}_.-]*[\p{L}\p{M}\p{N}_.])?$/u;
 const SCHEME = /^([a-z][a-z0-9+.-]*):\/\//i;
-/** Mesos, Curator and Dubbo write connect strings as URLs of these. */
+/** Mesos, Curator and Dubbo write connect strings as URLs with these schemes. */
 const SCHEMES: ReadonlySet<string> = new Set(['zk', 'zookeeper', 'curator', 'dubbo']);
 const SHOWN_MAX = 100;
 
-/** Carries a fault out of the functions below, and never leaves this file. */
+/** Carries a problem out of the parsing helpers. It is always caught within this file. */
 class Refused extends Error {
   readonly fault: ConnectFault;
 
@@ -69,20 +78,20 @@ class Refused extends Error {
   }
 }
 
-/** As it was typed: the port may be missing. */
+/** One server as the user typed it. `port` is null if it was omitted. */
 interface Entry {
   readonly host: string;
   readonly port: number | null;
 }
 
-/** Reads a connect string. */
+/** Parses a connect string. Invalid input is reported in the result and does not throw. */
 export function readConnectString(typed: string): ConnectReading {
   try {
     return { ok: true, ...read(typed) };
   } catch (error) {
     if (!(error instanceof Refused)) throw error;
     const { what, entry } = error.fault;
-    // Other faults quote the input, which would print all or part of the password.
+    // Other problems quote the input, which would print all or part of the password.
     if (what !== 'tooLong' && hasLogin(typed)) return { ok: false, fault: { what: 'login', entry: '' } };
     return { ok: false, fault: { what, entry: maskPasswordParameters(entry) } };
   }
@@ -114,13 +123,13 @@ export function maskLogins(typed: string): string {
   return `${text.slice(0, colon)}:***${text.slice(at)}`;
 }
 
-/** As it is saved and shown: one that can be read in the words of `text`, another as it was typed. */
+/** Returns the standard form of a connect string, for saving and display. An invalid string is only trimmed. */
 export function plainConnectString(typed: string): string {
   const reading = readConnectString(typed);
   return reading.ok ? reading.text : typed.trim();
 }
 
-/** What is wrong, in English, as one clause that says what to do. */
+/** Returns an English clause that describes the problem and how to fix it. */
 export function connectProblem({ what, entry }: ConnectFault): string {
   switch (what) {
     case 'required':
@@ -171,14 +180,14 @@ function read(typed: string): { readonly target: ConnectTarget; readonly text: s
   };
 }
 
-/** Without one pair of quotes: the shell of Windows leaves single ones where they are. */
+/** Removes one pair of enclosing quotes. The Windows shell passes single quotes through to the program. */
 function unquoted(typed: string): string {
   const text = typed.replace(/^[\s\u200B\u2060]+/, '').trimEnd();
   const closing = CLOSING[text.charAt(0)];
   return closing !== undefined && text.length > 1 && text.endsWith(closing) ? text.slice(1, -1).trim() : text;
 }
 
-/** The servers and the path of a URL; Dubbo names further servers as `?backup=`. */
+/** Extracts the servers and the path from a URL. Dubbo lists additional servers in `?backup=`. */
 function withoutScheme(text: string): string {
   const scheme = SCHEME.exec(text);
   if (scheme === null) return text;
@@ -193,9 +202,12 @@ function withoutScheme(text: string): string {
     : place.replace(/(?=\/)|$/, `,${backup.replace(/%2c/gi, ',').replace(/%3a/gi, ':')}`);
 }
 
-/** Servers between separators. A blank is one only where each word beside it looks like a server: it may be a sentence. */
+/**
+ * Parses a list of servers. Whitespace separates servers only if every word looks like a server, because the input
+ * might be a pasted sentence.
+ */
 function readList(listed: string): Entry[] {
-  // Full-width letters, digits and signs are the same ones to everybody who looks names up (RFC 3491).
+  // Name resolvers treat full-width letters, digits and punctuation like their ASCII forms (RFC 3491).
   const text = listed.normalize('NFKC').replace(INVISIBLE, '').replace(/。/g, '.');
   return text.split(/[,;、\r\n]/).flatMap((part) => {
     const words = part.split(/\s+/).filter((word) => word !== '');
@@ -221,8 +233,9 @@ function readEntry(entry: string): Entry {
 }
 
 /**
- * The chroot, and the servers behind it where each has it again. Names of nodes may hold commas and blanks
- * (`/hbase/rs/host,16020,17`), so that only what has a port, or the same chroot, is taken for a server.
+ * Parses the chroot, and any further servers that repeat it, as in `a:2181/app,b:2181/app`. Znode names may contain
+ * commas and spaces (`/hbase/rs/host,16020,17`), so a piece counts as a server only if it has a port or the same
+ * chroot.
  */
 function readChroot(path: string): { readonly chroot: string; readonly more: readonly Entry[] } {
   const [first = '', ...others] = path.split(BETWEEN).filter((piece) => piece !== '');
@@ -246,7 +259,6 @@ function checkedChroot(chroot: string): string {
   return chroot;
 }
 
-/** Without slashes and separators at the end. */
 function withoutEnd(path: string): string {
   let end = path.length;
   while (end > 0 && /[\s,;，；、/]/.test(path.charAt(end - 1))) end--;

@@ -1,4 +1,4 @@
-/** The seven kinds of node and their flags on the wire (CreateMode). */
+/** Defines the seven create modes of a znode and their wire flags (Apache's CreateMode). */
 
 export const CreateMode = {
   PERSISTENT: 0,
@@ -33,15 +33,22 @@ export function isContainer(mode: CreateMode): boolean {
   return mode === 4;
 }
 
-/** The longest time to live: 2^40 - 1 ms (EphemeralType.TTL). */
+/** The maximum time to live: 2^40 - 1 ms (EphemeralType.TTL). */
 export const TTL_MS_MAX = 0xff_ffff_ffffn;
 
-/** The stored owner of a container node (EphemeralType.CONTAINER_EPHEMERAL_OWNER), signed. */
+/**
+ * The `ephemeralOwner` that a server stores for a container znode, as a signed value
+ * (EphemeralType.CONTAINER_EPHEMERAL_OWNER).
+ */
 export const CONTAINER_OWNER = -0x8000_0000_0000_0000n;
 
 const TTL_MARK = 0xff00_0000_0000_0000n;
 
-/** The stored owner of a TTL node, signed. @param ttlMs 1 to TTL_MS_MAX */
+/**
+ * Returns the `ephemeralOwner` that a server stores for a TTL znode, as a signed value.
+ *
+ * @param ttlMs A value from 1 to MAX_TTL_MS.
+ */
 export function ttlOwner(ttlMs: bigint): bigint {
   return BigInt.asIntN(64, TTL_MARK | ttlMs);
 }
@@ -49,9 +56,9 @@ export function ttlOwner(ttlMs: bigint): bigint {
 export type OwnerKind = 'none' | 'session' | 'container' | 'ttl';
 
 /**
- * What a stored ephemeralOwner stands for.
+ * Determines the kind of znode from its stored `ephemeralOwner`.
  *
- * @param extendedTypes whether TTL nodes are on (zookeeper.extendedTypesEnabled)
+ * @param extendedTypes Whether TTL znodes are enabled (zookeeper.extendedTypesEnabled).
  */
 export function ownerKind(owner: bigint, extendedTypes: boolean): OwnerKind {
   if (owner === 0n) return 'none';
@@ -60,7 +67,7 @@ export function ownerKind(owner: bigint, extendedTypes: boolean): OwnerKind {
   return 'session';
 }
 
-/** The time to live, in ms, of a stored owner of kind ttl. */
+/** Returns the time to live in milliseconds that is encoded in the `ephemeralOwner` of a TTL znode. */
 export function ttlOf(owner: bigint): bigint {
   return owner & TTL_MS_MAX;
 }

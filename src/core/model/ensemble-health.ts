@@ -1,70 +1,82 @@
 /**
- * What the answers of an ensemble's servers mean: how many of those that vote are up, whether they can take a write,
- * and how many more may fail. In: the facts of one round. Out: a judgement without words; the view has them.
- * Must hold: what nobody told is never made up, neither as good news nor as bad.
+ * Assesses an ensemble from one poll of its servers: how many voters are up, whether they can accept writes, and how
+ * many more may fail. The result contains no text; the UI provides that. Missing information is never treated as either
+ * good or bad.
  */
 
 import type { Confidence } from './confidence.ts';
 import { hierarchical, majority, type Grouping, type QuorumVerifier } from './quorum.ts';
 
 /**
- * How a server answered when it was asked for its state.
- * - serves: with its role
- * - leaderless: it runs, and has no leader
- * - mute: it runs, but refuses `srvr` or sends a reply that cannot be parsed
- * - hangs: it takes connections, and says nothing on them
- * - closes: it accepts connections and closes them without a reply
- * - refuses: the connection is refused, so nothing listens on its port
- * - unreachable: no connection from here
- * - unknown: not asked yet
+ * The outcome of asking a server for its state.
+ * - serves: the server is serving and reported its role.
+ * - leaderless: the server is running but has no leader.
+ * - mute: the server is running, but refuses `srvr` or sends a reply that cannot be parsed.
+ * - hangs: the server accepts connections but never replies.
+ * - closes: the server accepts connections and closes them without a reply.
+ * - refuses: the connection is refused, so nothing listens on the port.
+ * - unreachable: the server cannot be reached from this machine.
+ * - unknown: the server has not been polled yet.
  */
 export type Answer = 'serves' | 'leaderless' | 'mute' | 'hangs' | 'closes' | 'refuses' | 'unreachable' | 'unknown';
 
 export interface ServerFact {
-  /** host:port */
+  /** The address, as `host:port`. */
   readonly server: string;
   readonly answer: Answer;
   readonly role: 'leader' | 'follower' | 'observer' | 'standalone' | 'read-only' | null;
-  /** It has no vote, as it said itself or as the configuration says. */
+  /** Whether the server is an observer, according to its own reply or to the configuration. */
   readonly isObserver: boolean;
-  /** Of a leader that tells it: voters in sync with it, itself among them. */
+  /**
+   * The number of voters that are in sync with this leader, including itself. Null unless the server is a leader that
+   * reports it.
+   */
   readonly inSync: number | null;
 }
 
-/** A member that the ensemble's configuration names. */
+/** A member that is listed in the ensemble's configuration. */
 export interface MemberFact {
   readonly id: bigint;
   readonly votes: boolean;
-  /** Which of those asked it is; null where that cannot be told. */
+  /** The address of the polled server that is this member. Null if no match can be determined. */
   readonly server: string | null;
 }
 
 export interface RoundFacts {
   readonly servers: readonly ServerFact[];
-  /** null: the configuration is not known; then everybody who may vote is taken to be among those asked. */
+  /** Null if the configuration is unknown. The polled servers are then assumed to include all voters. */
   readonly members: readonly MemberFact[] | null;
-  /** null: every vote counts the same. */
+  /** The groups and weights of a hierarchical quorum. Null if all votes count equally. */
   readonly grouping: Grouping | null;
-  /** Whether a session stands on a server that takes writes: then there is a majority, whatever else was told. */
+  /**
+   * Whether a session is connected to a server that accepts writes. That proves a quorum, regardless of the other
+   * replies.
+   */
   readonly takesWrites: boolean;
-  /** They run on this machine: whoever cannot be reached is gone. */
+  /** Whether the servers run on this machine. If so, an unreachable server is certainly down. */
   readonly isLocal: boolean;
 }
 
 /**
- * - all: every voter is up; brittle: the same, and one failure stops it
- * - stands: some are missing, and `more` may follow; last: one more failure stops it
- * - electing: enough run, and have no leader; stopped: too few run
- * - seen: it serves, although too few for that can be reached from here
- * - atLeast: the others are not among those asked
- * - adrift: those asked belong to no quorum; the others are not among them
- * - uneven: votes count differently, and who is missing cannot be told
- * - mute: some answer without saying how they are
- * - member: the only one asked belongs to an ensemble of which nothing else is known
- * - single: one server alone; singleDown, singleHangs, singleMute: the same, or as much as can be told;
- *   singleLeaderless: it runs, and belongs to no quorum
- * - apart: several servers that each stand alone
- * - none: not one can be reached from here; unknown: not asked yet
+ * The overall state of an ensemble.
+ * - all: every voter is up.
+ * - brittle: every voter is up, but one failure would lose the quorum.
+ * - stands: some voters are down, and `more` further failures are tolerated.
+ * - last: some voters are down, and one more failure would lose the quorum.
+ * - electing: enough voters are running, but they have no leader.
+ * - stopped: too few voters are running.
+ * - seen: the ensemble is serving, although less than a quorum is reachable from here.
+ * - atLeast: the ensemble is serving, but some voters were not polled.
+ * - adrift: the polled servers are in no quorum, and other voters were not polled.
+ * - uneven: votes are weighted, and the missing servers cannot be identified.
+ * - mute: some servers reply without reporting their state.
+ * - member: the only polled server belongs to an otherwise unknown ensemble.
+ * - single: one standalone server is serving.
+ * - singleDown, singleHangs, singleMute, singleLeaderless: the only known server is down, hangs, does not report its
+ *   state, or is in no quorum.
+ * - apart: several servers are each running in standalone mode.
+ * - none: no server is reachable from here.
+ * - unknown: no server has been polled yet.
  */
 export type Verdict =
   | 'all'
@@ -88,14 +100,15 @@ export type Verdict =
   | 'none'
   | 'unknown';
 
-/** Something beside the verdict, about the servers named. */
+/** An additional remark about specific servers, shown next to the verdict. */
 export interface HealthNote {
   /**
-   * - unseen: it cannot be reached from here, and its leader counts it as in sync
-   * - observers: they are missing, and have no vote
-   * - outside: it answers, and belongs to no quorum
-   * - hangs, closes: as in `Answer`
-   * - unreachable: no connection can be made, whether it is refused or times out
+   * What applies to the listed servers.
+   * - unseen: they are unreachable from here, but the leader counts them as in sync.
+   * - observers: they are down, but have no vote.
+   * - outside: they reply, but are in no quorum.
+   * - hangs, closes: see `ServerProbeOutcome`.
+   * - unreachable: the connection is refused or times out.
    */
   readonly kind: 'unseen' | 'observers' | 'outside' | 'hangs' | 'closes' | 'unreachable';
   readonly servers: readonly string[];
@@ -103,17 +116,20 @@ export interface HealthNote {
 
 export interface EnsembleHealth {
   readonly verdict: Verdict;
-  /** good: all is as it should be; warning: something is missing; bad: no writes; unknown: nobody can tell. */
+  /**
+   * The severity. `warning` means degraded, `bad` means that writes are impossible, and `unknown` means that the state
+   * cannot be determined.
+   */
   readonly tone: 'good' | 'warning' | 'bad' | 'unknown';
   /** Inferred if the member list is unknown, or if a voter that does not reply may still be in the quorum. */
   readonly confidence: Confidence;
-  /** Voters that are up, as far as it is known. */
+  /** The number of voters that are known to be up. */
   readonly up: number;
-  /** Voters in all. */
+  /** The total number of voters. */
   readonly all: number;
-  /** How many more may fail, whichever they are. */
+  /** The number of further failures that the quorum survives, whichever servers fail. */
   readonly more: number;
-  /** Votes have weights: which server fails matters. */
+  /** Whether votes are weighted, so that it matters which server fails. */
   readonly weighed: boolean;
   readonly notes: readonly HealthNote[];
 }
@@ -135,7 +151,7 @@ const UNDETERMINED: readonly Verdict[] = ['unknown', 'mute', 'singleMute', 'memb
 /** These verdicts only repeat what the servers replied, and draw no conclusion about the quorum. */
 const OBSERVED: readonly Verdict[] = ['single', 'singleDown', 'singleHangs', 'apart', 'none'];
 
-/** Judges one round. */
+/** Assesses the health of an ensemble from one poll of its servers. */
 export function judgeHealth(facts: RoundFacts): EnsembleHealth {
   const sorted = sortAnswers(facts);
   const judgement = judgeQuorum(facts, sorted);
@@ -162,23 +178,23 @@ function rateConfidence(facts: RoundFacts, { counted, gone }: Sorted, { verdict,
 }
 
 interface Sorted {
-  /** They lead or follow. */
+  /** The leader and the followers. */
   readonly quorum: readonly ServerFact[];
   readonly observers: readonly ServerFact[];
   readonly alone: readonly ServerFact[];
-  /** They run without a leader, and may vote for one. */
+  /** The voters that are running without a leader. */
   readonly leaderless: readonly ServerFact[];
-  /** They run, and belong to no quorum that there is. */
+  /** The servers that are running but are not part of a quorum. */
   readonly outside: readonly ServerFact[];
   readonly mute: readonly ServerFact[];
-  /** Nothing was heard of them. */
+  /** The servers that did not reply. */
   readonly gone: readonly ServerFact[];
   readonly isEnsemble: boolean;
   /** Voters that the leader reports as in sync, including itself. Null if no leader reports it. */
   readonly counted: number | null;
-  /** Voters in all. */
+  /** The total number of voters. */
   readonly all: number;
-  /** Voters that are not among those asked. */
+  /** The number of voters that were not polled. */
   readonly unasked: number;
 }
 
@@ -206,7 +222,7 @@ function sortAnswers({ servers, members }: RoundFacts): Sorted {
     alone,
     leaderless: outside.filter(({ isObserver }) => !isObserver),
     outside: [...outside, ...alone],
-    // A role that no release had until now tells as little as none.
+    // A server with an unrecognized role is treated like one that did not report its state.
     mute: [...answered('mute'), ...serving(null)],
     gone,
     counted,
@@ -241,7 +257,7 @@ function judgeAlone({ servers }: RoundFacts, { alone, gone }: Sorted): Judgement
   }
 }
 
-/** Nobody says that it has a leader. */
+/** Assesses an ensemble in which no server reports having a leader. */
 function judgeStopped(facts: RoundFacts, { leaderless, mute, gone, all, unasked, alone }: Sorted): Judgement {
   const up = leaderless.length + mute.length;
   const made = (verdict: Verdict, tone: EnsembleHealth['tone']): Judgement => ({
@@ -262,10 +278,11 @@ function judgeStopped(facts: RoundFacts, { leaderless, mute, gone, all, unasked,
   return unasked > 0 && up + unasked > all / 2 ? made('adrift', 'warning') : made('stopped', 'bad');
 }
 
-/** Somebody has a leader. */
+/** Assesses an ensemble in which at least one server has a leader. */
 function judgeServing(facts: RoundFacts, sorted: Sorted): Judgement {
   const { quorum, mute, leaderless, outside, gone, counted, all, unasked } = sorted;
-  // A leader counts a follower just before that serves clients, and keeps counting a hung one until syncLimit.
+  // A leader counts a follower shortly before that follower serves clients, and keeps counting a hung follower until
+  // syncLimit.
   const hung = gone.filter(({ answer, isObserver }) => answer === 'hangs' && !isObserver);
   const up = Math.min(all, Math.max(quorum.length, Math.min(counted ?? 0, all - leaderless.length - hung.length)));
   const notes = [...notesOfGone(facts, sorted, up), ...note('outside', outside)];
@@ -273,10 +290,10 @@ function judgeServing(facts: RoundFacts, sorted: Sorted): Judgement {
   const isWhole = notes.length === 0;
   if (facts.members === null && facts.servers.length === 1)
     return { ...base, up: 1, all: 1, verdict: 'member', tone: 'unknown' };
-  // What a leader counts is the whole truth; without it there is only what was seen.
+  // The leader's count covers the whole ensemble. Without it, only the polled servers are known.
   if (counted === null && up < all && mute.length + unasked > 0) {
     const answering = Math.min(all, up + mute.length);
-    // Whoever has a leader is in a quorum, and so are others.
+    // A server that has a leader proves that at least a quorum is up.
     const quorum = facts.grouping === null ? Math.floor(all / 2) + 1 : 0;
     if (unasked > 0)
       return { ...base, verdict: 'atLeast', up: Math.max(answering, quorum), tone: isWhole ? 'good' : 'warning' };
@@ -301,7 +318,10 @@ function judgeServing(facts: RoundFacts, sorted: Sorted): Judgement {
   return { ...base, more, verdict: more === 0 ? 'last' : 'stands', tone: 'warning' };
 }
 
-/** Who is not heard of, as far as it can be told what that means: first those without a vote, then those that are in sync all the same. */
+/**
+ * Returns notes about the servers that did not reply: observers first, then voters. If all voters are known to be up,
+ * the voters that did not reply are marked `unseen`.
+ */
 function notesOfGone({ members }: RoundFacts, { quorum, gone, all }: Sorted, up: number): HealthNote[] {
   const allVotersSeen = members !== null && quorum.length === all;
   const observers = gone.filter(({ isObserver }) => allVotersSeen || isObserver);
@@ -323,14 +343,17 @@ function note(kind: HealthNote['kind'], facts: readonly ServerFact[]): HealthNot
   return facts.length === 0 ? [] : [{ kind, servers: facts.map(({ server }) => server) }];
 }
 
-/** By the configuration, or of as many voters as there seem to be. */
+/** Creates a quorum verifier from the configuration. If that is unknown, assumes `all` voters with placeholder ids. */
 function verifierOf({ members, grouping }: RoundFacts, all: number): QuorumVerifier {
   const named = members?.filter(({ votes }) => votes).map(({ id }) => id) ?? [];
   const voters = new Set(named.length > 0 ? named : Array.from({ length: all }, (_, index) => BigInt(index)));
   return grouping === null ? majority(voters) : hierarchical(voters, grouping);
 }
 
-/** Their ids; where every vote counts the same, any as many do. Null: they matter, and cannot be told. */
+/**
+ * Returns the ids of the servers. With equal votes only their number matters, so any ids will do. Returns null if votes
+ * are weighted and an id is unknown.
+ */
 function idsOf(facts: RoundFacts, servers: readonly ServerFact[]): ReadonlySet<bigint> | null {
   if (facts.grouping === null) return someOf(verifierOf(facts, servers.length), servers.length);
   const ids = servers.map(({ server }) => facts.members?.find((member) => member.server === server)?.id);
@@ -339,7 +362,7 @@ function idsOf(facts: RoundFacts, servers: readonly ServerFact[]): ReadonlySet<b
 
 const someOf = ({ voters }: QuorumVerifier, count: number): ReadonlySet<bigint> => new Set([...voters].slice(0, count));
 
-/** How many of these may fail at the same time, whichever they are, and the others still decide. */
+/** Returns how many of these servers can fail together, in any combination, without losing the quorum. */
 function failuresStood(verifier: QuorumVerifier, ids: ReadonlySet<bigint>): number {
   const alwaysStands = (left: readonly bigint[], gone: number, from: number): boolean => {
     if (gone === 0) return verifier.hasQuorum(new Set(left));
@@ -351,5 +374,5 @@ function failuresStood(verifier: QuorumVerifier, ids: ReadonlySet<bigint>): numb
   return stood;
 }
 
-/** Nobody needs to know that more may fail, and looking would take ever longer. */
+/** Counting stops here, because higher values are of little use and the number of combinations grows quickly. */
 const STOOD_MAX = 3;

@@ -1,4 +1,4 @@
-/** Error codes on the wire (KeeperException.Code), with the text that people see. */
+/** Defines the wire error codes (KeeperException.Code) and their user-facing messages. */
 
 export const ErrorCode = {
   Ok: 0,
@@ -36,7 +36,7 @@ export const ErrorCode = {
 } as const;
 
 export type ErrorCodeName = keyof typeof ErrorCode;
-/** How an answer is called: a code that is not known here keeps its number. */
+/** The name of a server's error code. An unknown code is named by its number, such as `Error-200`. */
 export type ErrorWord = ErrorCodeName | `Error${number}`;
 export type ErrorCode = (typeof ErrorCode)[ErrorCodeName];
 
@@ -80,12 +80,12 @@ const NAMES = new Map<number, ErrorCodeName>(
   (Object.keys(ErrorCode) as ErrorCodeName[]).map((name) => [ErrorCode[name], name]),
 );
 
-/** The code's name, or `Error<number>` for one that is not known here. */
+/** Returns the name of an error code, or `Error<number>` if the code is unknown. */
 export function errorName(code: number): ErrorWord {
   return NAMES.get(code) ?? `Error${code}`;
 }
 
-/** One clause that says what the code means. */
+/** Returns an English clause that explains an error code. */
 export function errorText(code: number): string {
   const name = NAMES.get(code);
   return name === undefined ? `the server answered with error ${code}` : TEXTS[name];

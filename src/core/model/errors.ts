@@ -1,11 +1,12 @@
 /**
- * What can go wrong, in four kinds that call for different answers:
- * - answer: the server refused the request by a code; asking again gives the same answer
- * - usage: the request was refused here, before it was sent
- * - weather: the connection, the session or the peer failed; `retrySafe` says whether the request
- *   certainly had no effect
- * - cancelled: somebody asked for it
- * Bugs are InvariantError (base/invariant.ts).
+ * Defines the error classes. Each has one of four kinds, which callers handle differently:
+ * - answer: the server rejected the request with an error code. A retry gives the same result.
+ * - usage: the client rejected the request before sending it.
+ * - weather: a transient failure of the connection, the session or the peer. `retrySafe` says whether the request
+ *   certainly had no effect.
+ * - cancelled: the caller cancelled the operation.
+ *
+ * Bugs throw InvariantError instead.
  */
 
 import { errorName, errorText, type ErrorCode, type ErrorWord } from './error-code.ts';
@@ -15,13 +16,16 @@ export type FailureKind = 'answer' | 'usage' | 'weather' | 'cancelled';
 
 export abstract class ZooError extends Error {
   abstract readonly kind: FailureKind;
-  /** A short word for programs: a code's name for answers, an own word for the rest. */
+  /**
+   * A machine-readable identifier: the name of the ZooKeeper error code for server errors, and a Zooscope code
+   * otherwise.
+   */
   abstract readonly code: FailureCode | OutsideCode | ErrorWord;
   /** True when the request certainly had no effect, so that sending it again is safe. */
   abstract readonly retrySafe: boolean;
 }
 
-/** The server answered with an error code (KeeperException in Apache's client). */
+/** The server replied with an error code (KeeperException in Apache's client). */
 export class KeeperError extends ZooError {
   override readonly name = 'KeeperError';
   readonly kind = 'answer';
@@ -38,17 +42,20 @@ export class KeeperError extends ZooError {
   }
 }
 
-/** Whether a server answered with one of these codes. */
+/** Whether `error` is a KeeperError with one of the given codes. */
 export const isAnswer = (error: unknown, ...codes: readonly ErrorWord[]): error is KeeperError =>
   error instanceof KeeperError && codes.includes(error.code);
 
-/** A message as a key and what fills it in, for a view to say it in another language. */
+/** An i18n key with its parameters, so that the UI can show a message in the user's language. */
 export interface Reason {
   readonly key: string;
   readonly params: Readonly<Record<string, string | number>>;
 }
 
-/** What was asked for cannot be sent: a bad path, an oversized request, a closed client. */
+/**
+ * The request was rejected before it was sent, for example because the path is invalid, the request is too large, or
+ * the client is closed.
+ */
 export class UsageError extends ZooError {
   override readonly name = 'UsageError';
   readonly kind = 'usage';
@@ -56,7 +63,7 @@ export class UsageError extends ZooError {
   readonly code: FailureCode | OutsideCode;
   readonly reason: Reason | null;
 
-  /** @param reason says what the message says */
+  /** @param reason The translatable form of `message`. */
   constructor(code: FailureCode | OutsideCode, message: string, reason: Reason | null = null) {
     super(message);
     this.code = code;
@@ -64,7 +71,7 @@ export class UsageError extends ZooError {
   }
 }
 
-/** Bytes that are not what the protocol allows: truncated, oversized, or nonsense. */
+/** The received bytes violate the protocol: they are truncated, too large or malformed. */
 export class WireError extends ZooError {
   override readonly name = 'WireError';
   readonly kind = 'weather';
@@ -72,21 +79,21 @@ export class WireError extends ZooError {
   readonly retrySafe = false;
 }
 
-/** The connection went away before the reply came. */
+/** The connection was lost before the reply arrived. */
 export class ConnectionLostError extends ZooError {
   override readonly name = 'ConnectionLostError';
   readonly kind = 'weather';
   readonly code = 'ConnectionLoss';
   readonly retrySafe: boolean;
 
-  /** @param sent whether the request may have reached the server */
+  /** @param sent Whether the request may have reached the server. */
   constructor(message: string, sent: boolean) {
     super(message);
     this.retrySafe = !sent;
   }
 }
 
-/** The session is over: its ephemerals and watches are gone, and a new one is needed. */
+/** The session has expired. Its ephemeral znodes and watches are gone, and a new session is needed. */
 export class SessionExpiredError extends ZooError {
   override readonly name = 'SessionExpiredError';
   readonly kind = 'weather';
@@ -109,7 +116,7 @@ export class CancelledError extends ZooError {
   readonly code = 'Cancelled';
   readonly retrySafe: boolean;
 
-  /** @param sent whether the request may have reached the server */
+  /** @param sent Whether the request may have reached the server. */
   constructor(message = 'cancelled', sent = false) {
     super(message);
     this.retrySafe = !sent;

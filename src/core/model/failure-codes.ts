@@ -6,7 +6,7 @@
 
 import type { ErrorCodeName } from './error-code.ts';
 
-/** What the window can meet. */
+/** The error codes that the UI can show. */
 export type FailureCode = BuiltInFailureCode | FeatureFailureCode;
 
 /** A feature adds the table of its own codes by declaration merging, under its namespace. */
@@ -42,7 +42,7 @@ type ConnectionCode =
   | 'NoServer'
   | 'NoServers';
 
-/** Of the way through an SSH host (platform/way/ssh). */
+/** The error codes of SSH tunnels. */
 export type TunnelCode =
   | 'NoSsh'
   | 'BadDestination'
@@ -70,11 +70,10 @@ export type TunnelCode =
   | 'NoTunnel'
   | 'NoPrivateFolder';
 
-/** Of the way into a cluster (platform/way/kubernetes). */
+/** The error codes of connections through kubectl. */
 export type KubernetesCode =
   'NoKubectl' | 'KubeConfig' | 'KubeDenied' | 'KubeNotFound' | 'KubeUnreachable' | 'PodUnreachable' | 'KubectlFailed';
 
-/** Of TLS (platform/way/tls). */
 export type TlsCode =
   | 'CertificateUntrusted'
   | 'CertificateSelfSigned'
@@ -94,7 +93,7 @@ export type TlsCode =
   | 'TlsEnded'
   | 'TlsFailed';
 
-/** Refused here, before anything was sent. */
+/** The error codes of requests that the client rejects before sending anything. */
 type RequestCode =
   | 'BadConnectString'
   | 'BadPath'
@@ -158,7 +157,7 @@ type AppCode =
   | 'UnknownOperation'
   | 'OtherEnsemble';
 
-/** Said on the command line or in the log of a server, and never in the window. */
+/** The error codes that appear only in CLI output or in the server log, and never in the UI. */
 export type OutsideCode =
   | 'AlreadyRunning'
   | 'AmbiguousProfile'

@@ -15,12 +15,13 @@ export type InheritedAcl =
   | { readonly kind: 'masked' | 'unreadable'; readonly fallback: readonly Acl[] | null };
 
 /**
- * The ACL of missing parents, and the default ACL of a new znode: that of the nearest existing ancestor.
+ * Returns the ACL of the nearest existing ancestor. Missing parents are created with it, and it is the default for the
+ * new znode.
  *
  * Missing parents do not depend on the ACL of the new znode, because other clients may need them for their own znodes.
  *
- * @param ancestor the ACL as this session read it, or null if the session may not read it
- * @param identities the identities that the session certainly has, including every digest with its hash
+ * @param ancestor The ancestor's ACL as this session read it, or null if the session may not read it.
+ * @param identities The identities that the session certainly has, including every digest with its hash.
  */
 export function inheritAcl(ancestor: readonly Acl[] | null, identities: readonly Id[]): InheritedAcl {
   if (ancestor === null) return { kind: 'unreadable', fallback: suggestAcl([], identities) };
@@ -62,7 +63,7 @@ export interface ParentAclRisks {
   readonly lacksDelete: boolean;
 }
 
-/** @param parentAcl the ACL or the fallback that `inheritAcl` gives for `ancestor` */
+/** @param parentAcl The ACL or the fallback that `inheritAcl` returns for `ancestor`. */
 export function findParentAclRisks(
   ancestor: readonly Acl[] | null,
   parentAcl: readonly Acl[],
@@ -82,10 +83,10 @@ export function findParentAclRisks(
 /**
  * Replaces a masked digest (`user:x`) with the session's own hash where that is certain, and leaves the others masked.
  *
- * An equal user name proves nothing, because any client can log in under any name with a password of its own. The
- * hash is certain if the session has a permission that no other entry could have granted to it.
+ * An equal user name proves nothing, because any client can log in under any name with a password of its own. The hash
+ * is certain if the session has a permission that no other entry could have granted to it.
  *
- * @param provenPerms permissions that the session is known to have on the znode
+ * @param provenPerms The permissions that the session is known to have on the znode.
  */
 export function unmaskAcl(acl: readonly Acl[], identities: readonly Id[], provenPerms: readonly number[]): Acl[] {
   const candidates = acl.filter(({ id }) => id.scheme !== 'digest' || findOwnDigests(id, identities).length > 0);
@@ -98,7 +99,10 @@ export function unmaskAcl(acl: readonly Acl[], identities: readonly Id[], proven
   });
 }
 
-/** Replaces `auth` entries with the session's logins, as the server does. They stay if no login is known. */
+/**
+ * Replaces `auth` entries with the session's authenticated identities, as the server does. The entries stay if no such
+ * identity is known.
+ */
 export function expandAuthEntries(acl: readonly Acl[], identities: readonly Id[]): Acl[] {
   const logins = identities.filter(isLogin);
   return acl.flatMap((entry) =>

@@ -1,6 +1,9 @@
-/** IP addresses, and `address/bits` as the ip scheme compares them (IPAuthenticationProvider): both sides are masked. */
+/**
+ * Parses IP addresses and matches them against `address/bits` patterns like the `ip` ACL scheme. The mask is applied to
+ * both sides (IPAuthenticationProvider).
+ */
 
-/** @returns null when one of the two is no address that is understood here */
+/** @returns Null if the address or the pattern cannot be parsed. */
 export function ipMatches(address: string, pattern: string): boolean | null {
   const [base = '', bitsText] = pattern.split('/');
   const wanted = addressBytes(base);
@@ -16,7 +19,7 @@ export function ipMatches(address: string, pattern: string): boolean | null {
   });
 }
 
-/** 4 or 16 bytes; null for anything else. A zone after % is left out. */
+/** Returns the 4 or 16 bytes of an IP address, or null if the text is invalid. A zone id after `%` is ignored. */
 export function addressBytes(text: string): number[] | null {
   const address = text.split('%')[0] as string;
   return address.includes(':') ? v6Bytes(address) : v4Bytes(address);

@@ -1,14 +1,15 @@
-/** Warnings about the effects of a job that writes, shared by the window, the console and the command line. */
+/** Defines the warnings about the effects of a job that writes. The UI, the console and the CLI share them. */
 
 import { visible } from './visible-text.ts';
 
 /**
- * - lockout: the new ACL denies the job's session ADMIN, and READ or WRITE as well
- * - possibleLockout: the same, but not all identities of the session are known
- * - widensAccess: an existing znode becomes accessible to more clients
- * - temporaryAcl: the job ended before it could replace a temporary ACL
- * - notUndoable: History cannot restore the znode, because the session may not read its data or its whole ACL
- * - undoLimit: the job creates more znodes than History records
+ * The kinds of warning.
+ * - lockout: the new ACL denies the job's session ADMIN, and also READ or WRITE.
+ * - possibleLockout: a lockout is possible, but not all identities of the session are known.
+ * - widensAccess: an existing znode becomes accessible to more clients.
+ * - temporaryAcl: the job ended before it could replace a temporary ACL.
+ * - notUndoable: History cannot restore the znode, because the session may not read its data or its whole ACL.
+ * - undoLimit: the job creates more znodes than History records.
  */
 export const WARNING_KINDS = [
   'lockout',
@@ -24,7 +25,7 @@ export interface JobWarning {
   readonly kind: WarningKind;
   /** The number of affected znodes. */
   readonly count: number;
-  /** The absolute paths of the first few. */
+  /** The absolute paths of the first few affected znodes. */
   readonly paths: string[];
 }
 

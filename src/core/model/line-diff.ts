@@ -1,4 +1,4 @@
-/** Finds the lines in which two texts differ: those outside their longest common subsequence. Pure. */
+/** Finds the lines in which two texts differ, which are the lines outside their longest common subsequence. */
 
 import { diffArrays, type ArrayChange } from 'diff';
 
@@ -44,7 +44,7 @@ function diffWithinLimits(before: string[], after: string[]): readonly Change[] 
   );
 }
 
-/** @param changes the unchanged and changed runs of one text, beginning at line `start` */
+/** @param changes The unchanged and changed runs of one text, beginning at line `start`. */
 function collectLineNumbers(changes: readonly Change[], start: number): Set<number> {
   const numbers = new Set<number>();
   let line = start;

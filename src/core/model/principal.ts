@@ -1,20 +1,23 @@
-/** The Kerberos name of an ensemble's servers, as Hadoop's and ZooKeeper's settings write it: `service[/host][@REALM]`. */
+/**
+ * Parses the Kerberos principal of an ensemble's servers, in the form that Hadoop and ZooKeeper settings use:
+ * `service[/host][@REALM]`.
+ */
 
-/** `zookeeper.sasl.client.username` of Apache's client. */
+/** The default value of `zookeeper.sasl.client.username` in Apache's client. */
 export const DEFAULT_SERVICE = 'zookeeper';
 
-/** Its parts go into a krb5.conf, so they hold none of that file's signs. */
+/** The components are written to a krb5.conf, so they must not contain that file's special characters. */
 export const SERVER_PRINCIPAL = /^([\w.$-]+)(?:\/([\w.-]+))?(?:@([\w.-]+))?$/;
 
 export interface ServerPrincipal {
   readonly service: string;
-  /** Null: each server's own, which is also written `_HOST`. */
+  /** Null means each server's own host name, which can also be written as `_HOST`. */
   readonly host: string | null;
-  /** Null: the one that krb5.conf or the KDC has for the host. */
+  /** Null means the realm that krb5.conf or the KDC assigns to the host. */
   readonly realm: string | null;
 }
 
-/** @param text fits SERVER_PRINCIPAL; null for the usual one */
+/** @param text A text that matches SERVER_PRINCIPAL_PATTERN, or null for the default principal. */
 export function readServerPrincipal(text: string | null): ServerPrincipal {
   const [, service = DEFAULT_SERVICE, host = null, realm = null] = SERVER_PRINCIPAL.exec(text ?? '') ?? [];
   return { service, host: host === '_HOST' ? null : host, realm };

@@ -1,19 +1,22 @@
 /**
- * Which sets of servers may decide: a majority of the voters (QuorumMaj), or a majority of groups in each
- * of which the weights of a majority agree (QuorumHierarchical).
+ * Decides whether a set of servers forms a quorum: either a majority of the voters (QuorumMaj), or a weighted majority
+ * in each of a majority of groups (QuorumHierarchical).
  */
 
 export interface QuorumVerifier {
   isVoter(sid: bigint): boolean;
-  /** Servers that are no voters do not count. */
+  /** Whether the servers form a quorum. Non-voters are ignored. */
   hasQuorum(sids: ReadonlySet<bigint>): boolean;
-  /** The participants. */
+  /** The ids of the voting members (participants). */
   readonly voters: ReadonlySet<bigint>;
-  /** 1 for everybody in a majority; a server of weight 0 may vote but is never elected. */
+  /**
+   * Returns the weight of a server, which is always 1 in a majority quorum. A server with weight 0 may vote but is
+   * never elected.
+   */
   weightOf(sid: bigint): bigint;
 }
 
-/** More than half of the voters. Servers that are no voters do not count. */
+/** Creates a verifier that requires more than half of the voters. Non-voters are ignored. */
 export function majority(voters: ReadonlySet<bigint>): QuorumVerifier {
   const half = Math.floor(voters.size / 2);
   return {
@@ -29,13 +32,16 @@ export function majority(voters: ReadonlySet<bigint>): QuorumVerifier {
 }
 
 export interface Grouping {
-  /** Each group's members, whatever their role. */
+  /** The members of each group, including observers. */
   readonly groups: ReadonlyMap<bigint, readonly bigint[]>;
-  /** A weight for every member of a group. */
+  /** The weight of every server that belongs to a group. */
   readonly weights: ReadonlyMap<bigint, bigint>;
 }
 
-/** More than half of the groups that have a weight; in each, more than half of its weight. Divisions round down. */
+/**
+ * Creates a verifier that requires more than half of the weight in more than half of the groups. Groups with a total
+ * weight of 0 are ignored, and divisions round down.
+ */
 export function hierarchical(voters: ReadonlySet<bigint>, { groups, weights }: Grouping): QuorumVerifier {
   const weightOf = (sid: bigint): bigint => weights.get(sid) ?? 0n;
   const sum = (sids: Iterable<bigint>): bigint => {

@@ -1,13 +1,14 @@
 /**
- * Quotas (Apache's Quotas, StatsTrack, PathTrie): nodes below /zookeeper/quota that hold limits and
- * running counts as text. The counts are each server's own: no version, no zxid, no watch.
+ * Reads and writes the znodes under /zookeeper/quota, which hold limits and current usage as text (Apache's Quotas,
+ * StatsTrack and PathTrie). Each server updates the usage locally, without changing a version or zxid and without
+ * firing watches.
  */
 
 import { decodeUtf8, encodeUtf8 } from '../base/text.ts';
 import { isWithin } from './zpath.ts';
 
 export const QUOTA_ROOT = '/zookeeper/quota';
-/** zkCli's flag for each limit. */
+/** Maps each zkCli flag to the name of its limit. */
 export const QUOTA_FLAGS = [
   ['-n', 'count'],
   ['-b', 'bytes'],
@@ -17,27 +18,30 @@ export const QUOTA_FLAGS = [
 const LIMITS_NAME = 'zookeeper_limits';
 const STATS_NAME = 'zookeeper_stats';
 
-/** The limits node for a path. */
+/** Returns the path of the `zookeeper_limits` znode for a path. */
 export function limitsPath(path: string): string {
   return `${QUOTA_ROOT}${path}/${LIMITS_NAME}`;
 }
 
-/** The stats node for a path. */
+/** Returns the path of the `zookeeper_stats` znode for a path. */
 export function statsPath(path: string): string {
   return `${QUOTA_ROOT}${path}/${STATS_NAME}`;
 }
 
-/** The path whose limits this node holds; null when it is no limits node. */
+/** Returns the path to which a `zookeeper_limits` znode applies, or null for any other znode. */
 export function limitedPath(nodePath: string): string | null {
   return subject(nodePath, LIMITS_NAME);
 }
 
-/** The path whose counts this node holds; null when it is no stats node. */
+/** Returns the path to which a `zookeeper_stats` znode applies, or null for any other znode. */
 export function countedPath(nodePath: string): string | null {
   return subject(nodePath, STATS_NAME);
 }
 
-/** Whose quota somebody means who stands at a node: its own, unless it holds the limits or counts of another. */
+/**
+ * Returns the path whose quota is meant when the user selects a znode. A limits or stats znode stands for the path that
+ * it describes; any other znode stands for itself.
+ */
 export const quotaSubject = (nodePath: string): string => limitedPath(nodePath) ?? countedPath(nodePath) ?? nodePath;
 
 function subject(nodePath: string, name: string): string | null {
@@ -47,8 +51,8 @@ function subject(nodePath: string, name: string): string | null {
 }
 
 /**
- * What a limits or stats node says, by name: `count=1,bytes=2=;byteHardLimit=3;countHardLimit=4` (StatsTrack). -1 stands
- * for none; what is no number is left out.
+ * Parses the value of a limits or stats znode, such as `count=1,bytes=2=;byteHardLimit=3;countHardLimit=4`
+ * (StatsTrack). -1 means that a limit is not set. Non-numeric entries are ignored.
  */
 export function parseQuota(data: Uint8Array | null): Map<string, number> {
   const values = new Map<string, number>();
@@ -60,7 +64,7 @@ export function parseQuota(data: Uint8Array | null): Map<string, number> {
   return values;
 }
 
-/** The stats node's content after nodes and bytes came or went (negative: went). */
+/** Returns the new value of a stats znode after adding `bytes` and `count`, which are negative for removals. */
 export function movedQuota(data: Uint8Array | null, bytes: number, count: number): Uint8Array {
   const values = parseQuota(data);
   values.set('count', (values.get('count') ?? -1) + count);
@@ -68,7 +72,7 @@ export function movedQuota(data: Uint8Array | null, bytes: number, count: number
   return formatQuota(values);
 }
 
-/** The stats node's content for these numbers. */
+/** Returns the value of a stats znode with the given usage. */
 export function quotaStats(bytes: number, count: number): Uint8Array {
   return formatQuota(
     new Map([
@@ -78,12 +82,18 @@ export function quotaStats(bytes: number, count: number): Uint8Array {
   );
 }
 
-/** Count and bytes come first, and an odd `=` hides the rest from parsers before 3.7. */
+/**
+ * Formats the value of a quota znode. `count` and `bytes` come first, and an extra `=` hides the remaining entries from
+ * parsers older than 3.7.
+ */
 export function formatQuota(values: ReadonlyMap<string, number>): Uint8Array {
   const rest = [...values.keys()].filter((key) => key !== 'count' && key !== 'bytes').sort();
   const tail = rest.length === 0 ? '' : `=${rest.map((key) => `;${key}=${values.get(key) ?? -1}`).join('')}`;
   return encodeUtf8(`count=${values.get('count') ?? -1},bytes=${values.get('bytes') ?? -1}${tail}`);
 }
 
-/** Servers look for none on the root, and zkCli refuses their own nodes (SetQuotaCommand). */
+/**
+ * Whether a quota can be set on the path. Servers never check a quota on the root, and zkCli rejects system znodes
+ * (SetQuotaCommand).
+ */
 export const mayHaveQuota = (path: string): boolean => path !== '/' && !isWithin(path, '/zookeeper');

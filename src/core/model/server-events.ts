@@ -1,11 +1,11 @@
 /**
- * The stream of events of a server, and what the lab adds to it (docs/server-events.md). All of it is plain JSON:
- * zxids and session ids are hex text. No value of a node is in a server's events.
+ * Defines the events that a server emits, and the events that the Lab adds (docs/server-events.md). All events are
+ * plain JSON, with zxids and session ids as hex strings. Server events never contain znode values.
  */
 
 export const EVENTS_VERSION = 1;
 
-/** A transaction or a request in short. */
+/** A summary of a transaction or a request. */
 export interface Change {
   readonly zxid?: string;
   readonly op?: string;
@@ -14,10 +14,13 @@ export interface Change {
   readonly cxid?: number;
 }
 
-/** What goes from server to server, by Apache's name. */
+/** A packet between two servers. `packet` is Apache's name for the packet type. */
 export interface Packet extends Change {
   readonly packet: string;
-  /** Of a NOTIFICATION: whom it names, in which round, and whether its sender has a leader already. */
+  /**
+   * For a NOTIFICATION, the proposed leader. `round` is the election round, and `settled` is true if the sender already
+   * has a leader.
+   */
   readonly leader?: number;
   readonly round?: number;
   readonly settled?: boolean;
@@ -25,7 +28,10 @@ export interface Packet extends Change {
 
 export type MemberRole = 'leader' | 'follower' | 'observer';
 
-/** own: it knows no better one; else what decided against `over`. */
+/**
+ * The reason for a vote. `own` means that the server knows no better candidate than itself. The other values name the
+ * field in which the new candidate beat the previous one (`over`).
+ */
 export type VoteReason = 'own' | 'epoch' | 'zxid' | 'id';
 
 export interface VotedFor {
@@ -72,19 +78,24 @@ export type ServerEvent =
   | { readonly kind: 'expired'; readonly session: string }
   | { readonly kind: 'watch'; readonly session: string; readonly type: string; readonly path: string };
 
-/** Takes a server's events. Where nobody asked there is none, and no event is even made. */
+/** Receives a server's events. If no sink is configured, the server does not create events at all. */
 export type EventSink = (event: ServerEvent) => void;
 
-/** What the lab sees from outside. */
+/** An event that the Lab records itself, without help from a server. */
 export type OutsideEvent =
-  /** A switch was thrown: the verb of the script, with servers by their numbers. */
+  /** The user or a script ran an action. `verb` is the script verb, and `parties` identifies servers by id. */
   | { readonly kind: 'action'; readonly verb: string; readonly parties: readonly string[]; readonly amount?: number }
   | { readonly kind: 'role'; readonly role: MemberRole | 'looking' }
-  /** Its process ended, and no switch was thrown. `how`: the signal, or the exit code with the cause in its log. */
+  /**
+   * A server process exited unexpectedly. `how` is the signal, or the exit code with the cause from the server's log.
+   */
   | { readonly kind: 'crashed'; readonly how: string }
   | { readonly kind: 'said'; readonly client: string; readonly text: string };
 
-/** `at`: ms since 1970, with fractions. `server`: 0 for what no server did. `seq` counts up in the order of arrival. */
+/**
+ * An event with its metadata. `at` is Unix time in fractional milliseconds. `server` is 0 if the event belongs to no
+ * server. `seq` increases in order of arrival.
+ */
 export type LabEvent = (ServerEvent | OutsideEvent) & {
   readonly at: number;
   readonly server: number;

@@ -1,26 +1,35 @@
-/** Names and addresses of servers, as text, as members of an ensemble, and as a person says where they are. */
+/**
+ * Parses and formats server addresses: plain `host:port` text, members in an ensemble's configuration, and user-defined
+ * address overrides.
+ */
 
-/** IPv6 addresses stand without brackets. */
+/** An IPv6 `host` is stored without brackets. */
 export interface HostPort {
   readonly host: string;
   readonly port: number;
 }
 
-/** Where a server is: `host` or `host:port` on both sides; IPv6 addresses in brackets where a port follows. */
+/**
+ * Maps a server's `name` to the `address` at which it can be reached. Both are `host` or `host:port`. An IPv6 address
+ * needs brackets if a port follows.
+ */
 export interface KnownPlace {
   readonly name: string;
   readonly address: string;
 }
 
-/** A server as /zookeeper/config names it (QuorumPeer.QuorumServer.toString). Names are in small letters. */
+/** A server as listed in /zookeeper/config (QuorumPeer.QuorumServer.toString). Host names are lowercase. */
 export interface EnsembleMember {
   readonly id: bigint;
   readonly votes: boolean;
-  /** Where the other members reach it. */
+  /** The hosts at which the other members reach this server. */
   readonly hosts: readonly string[];
-  /** Its port for clients; null where its own zoo.cfg says it. A host of `ANY_HOST` stands for all of its addresses. */
+  /**
+   * The client address, or null if only the server's own zoo.cfg sets it. A host in `WILDCARD_HOSTS` means all of the
+   * server's addresses.
+   */
   readonly client: HostPort | null;
-  /** Its port for clients with TLS, which the line has since 3.10. */
+  /** The TLS client address, which the configuration line can include since 3.10. */
   readonly secure: HostPort | null;
 }
 
@@ -30,7 +39,11 @@ const MEMBER = /^server\.(\d{1,19})=([^;]+)(?:;([^;]*))?(?:;([^;]*))?$/;
 const ADDRESS = /^(\[[^\]]*\]|[^:]*):\d+:\d+(?::(\w+))?$/;
 const CLIENT = /^(?:(\[[^\]]*\]|[^:]*):)?(\d{1,5})$/;
 
-/** Reads one line of the configuration. @returns none when it names no server, or is not understood */
+/**
+ * Parses one `server.N=…` line of the configuration.
+ *
+ * @returns One member, or an empty array if the line is not a valid server line.
+ */
 export function readMember(line: string): EnsembleMember[] {
   const [, id, places = '', client = '', secure = ''] = MEMBER.exec(line) ?? [];
   if (id === undefined) return [];
@@ -51,20 +64,23 @@ function readClient(text: string): HostPort | null {
   return match === null ? null : { host: plainHost(match[1] ?? ''), port: Number(match[2]) };
 }
 
-/** Small letters, without brackets. */
+/** Lowercases a host and removes IPv6 brackets. */
 export const plainHost = (host: string): string => host.replace(/^\[|\]$/g, '').toLowerCase();
 
-/** Whether two addresses are written the same, but for the case of names. */
+/** Whether two addresses have the same port and the same host, ignoring case. Names are not resolved. */
 export function isSameServer(a: HostPort, b: HostPort): boolean {
   return a.port === b.port && a.host.toLowerCase() === b.host.toLowerCase();
 }
 
-/** Whether a host is an IP address, which needs nobody who knows the name. */
+/** Whether a host is an IP address, and so needs no DNS lookup. */
 export const isAddress = (host: string): boolean => host.includes(':') || /^\d{1,3}(\.\d{1,3}){3}$/.test(host);
 
 export const isLoopback = (host: string): boolean => /^(localhost|127\.\d+\.\d+\.\d+|::1|0:0:0:0:0:0:0:1)$/i.test(host);
 
-/** Where a server is, as far as a person has said so. One entry for the port goes before one for all of them. */
+/**
+ * Returns the address at which to reach a server, after applying the user's overrides. An override for a specific port
+ * takes precedence over one for the whole host.
+ */
 export function placeOf(server: HostPort, known: readonly KnownPlace[]): HostPort {
   const fitting = known
     .map(({ name, address }) => ({ name: split(name), address: split(address) }))
@@ -80,10 +96,10 @@ function split(text: string): { readonly host: string; readonly port: number | n
 }
 
 /**
- * Takes an address apart as it is written: `host`, `host:port`, `[address]`, `[address]:port`, or an IPv6 address alone.
- * What the parts hold is for the caller to judge.
+ * Splits `host`, `host:port`, `[address]`, `[address]:port` or a bare IPv6 address. The caller must validate the host
+ * and the port.
  *
- * @returns null where a bracket is not closed, or something else follows it
+ * @returns Null if a bracket is not closed, or is followed by anything other than a port.
  */
 export function splitAddress(
   text: string,
@@ -97,6 +113,6 @@ export function splitAddress(
   return { host: text.slice(0, colon), port: text.slice(colon + 1), bracketed: false };
 }
 
-/** An address as text, as `splitAddress` reads it. */
+/** Formats an address as `host:port`, with brackets around an IPv6 host. */
 export const formatAddress = ({ host, port }: HostPort): string =>
   host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;

@@ -1,24 +1,27 @@
-/** A node's Stat as clients see it (Stat in zookeeper.jute). */
+/** Defines the metadata of a znode as clients see it (Stat in zookeeper.jute). */
 
 export interface Stat {
-  /** The transaction that created the node. */
+  /** The zxid of the transaction that created the znode. */
   readonly czxid: bigint;
-  /** The transaction that last set its data. */
+  /** The zxid of the transaction that last set the znode's data. */
   readonly mzxid: bigint;
-  /** Milliseconds since 1970 when it was created. */
+  /** The creation time, as Unix time in milliseconds. */
   readonly ctime: bigint;
-  /** Milliseconds since 1970 when its data was last set. */
+  /** The time of the last data change, as Unix time in milliseconds. */
   readonly mtime: bigint;
-  /** How often the data was set. */
+  /** The number of changes to the data. */
   readonly version: number;
-  /** How often children came or went. */
+  /** The number of changes to the list of children. */
   readonly cversion: number;
-  /** How often the ACL was set. */
+  /** The number of changes to the ACL. */
   readonly aversion: number;
-  /** The owning session of an ephemeral node; 0 for all others, TTL and container nodes included. */
+  /**
+   * The id of the session that owns an ephemeral znode. It is 0 for all other znodes, including TTL and container
+   * znodes.
+   */
   readonly ephemeralOwner: bigint;
   readonly dataLength: number;
   readonly numChildren: number;
-  /** The transaction that last added or removed a child. */
+  /** The zxid of the transaction that last added or removed a child. */
   readonly pzxid: bigint;
 }

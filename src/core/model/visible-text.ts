@@ -1,18 +1,21 @@
 /**
- * Text of others, as people see it. A name may hold what no eye can see: control characters, marks that turn the
- * direction of writing, blanks that look alike. Those stand as the number of their UTF-16 unit, `\u202e`, as in Java,
- * JavaScript and JSON, so that no name looks like another one, and what is shown can be typed.
+ * Escapes untrusted text for display. A znode name may contain control characters, bidirectional marks or unusual
+ * spaces. These are shown as UTF-16 escapes such as `\u202e`, as in Java, JavaScript and JSON. As a result, different
+ * names never look the same, and the user can type what is shown.
  */
 
-/** What has no look of its own, or that of a blank. */
+/** The characters that are invisible or look like a space. */
 const HIDDEN = String.raw`\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u00a0\u1680\u2000-\u200a\u202f\u205f\u2800\u3000`;
-/** Blanks that are not seen: around a name, and the first of two. */
+/** Matches spaces that are easy to overlook: at the start or end of a name, or before another space. */
 const BLANK = String.raw`^ |\/ | (?=[ \/]|$)`;
 const ESCAPED = /\\u([\da-fA-F]{4})/g;
 const PLAIN = /^[!-[\]-~]*$/;
 const hidden = new RegExp(`[${HIDDEN}]`, 'u');
 const toShow = new RegExp(String.raw`\\u[\da-fA-F]{4}|${BLANK}|[${HIDDEN}]`, 'gu');
-/** What harms a whole message: joiners and the like have their use in words and pictures. */
+/**
+ * Matches the characters that can corrupt the display of a whole message. Joiners are allowed, because some scripts and
+ * emoji need them.
+ */
 const harmful = /[^\P{Cc}\n\t]|[\p{Bidi_Control}\p{Zl}\p{Zp}\u200b\u2060-\u206f\ufeff]/gu;
 
 function escaped(text: string): string {
@@ -21,24 +24,30 @@ function escaped(text: string): string {
   return out;
 }
 
-/** Whether a unit is written as its number, so that its number is read as that unit. */
+/** Whether this code unit may be escaped for display. Only the escapes of such code units are decoded again. */
 const isEscapable = (unit: string): boolean => unit === '\\' || unit === ' ' || hidden.test(unit);
 
-/** A path, a name or a file's name for people. `readVisible` gives it back, to the letter. */
+/**
+ * Escapes the invisible characters in a path, znode name or file name. `unescapeDisplayText` restores the exact
+ * original.
+ */
 export function visible(text: string): string {
   if (PLAIN.test(text)) return text;
   return text.replace(toShow, (found) => {
     if (found.startsWith('/')) return `/${escaped(found.slice(1))}`;
     if (found.length < 6) return escaped(found);
-    // A name that holds such a number as its letters.
+    // The name contains a literal `\uXXXX`. Escape its backslash if the sequence would otherwise be decoded.
     return isEscapable(unitOf(found.slice(2))) ? `${escaped('\\')}${found.slice(1)}` : found;
   });
 }
 
-/** A value in a line of a table: as `visible`, but blanks are blanks, since it is no name that has to be typed. */
+/**
+ * Escapes a value for a table cell. Unlike `escapeForDisplay`, it leaves spaces alone, because users do not need to
+ * retype values.
+ */
 export const visibleValue = (text: string): string => text.split(' ').map(visible).join(' ');
 
-/** What a person typed or pasted as it was shown. Other text, with other numbers too, stays as it is. */
+/** Reverses `escapeForDisplay` on typed or pasted text. All other `\uXXXX` sequences stay unchanged. */
 export function readVisible(text: string): string {
   return text.replace(ESCAPED, (found, digits: string) => {
     const unit = unitOf(digits);
@@ -46,20 +55,20 @@ export function readVisible(text: string): string {
   });
 }
 
-/** Whether a person typed a name, to confirm what is done to it: as it is, or as it was shown. */
+/** Whether the user has typed the name to confirm an action. Both the raw name and its escaped form are accepted. */
 export const isTyped = (typed: string, name: string): boolean => typed === name || readVisible(typed) === name;
 
 const unitOf = (digits: string): string => String.fromCharCode(Number.parseInt(digits, 16));
 
 /**
- * A whole message, in which names of others may stand: nothing in it steers a terminal or turns its words. Line ends
- * and tabs stay. What `visible` made stays as well; in a line of JSON nothing changes its meaning.
+ * Escapes the characters in a message that could control a terminal or reverse the text direction. Newlines, tabs and
+ * existing escapes are preserved, and a line of JSON keeps its meaning.
  */
 export function harmless(message: string): string {
   return message.replace(harmful, escaped);
 }
 
-/** A message of others may have lines; where it stands among lines of ours it has one. */
+/** Joins the lines of a message with ` | `, so that external text takes only one line of our output. */
 export function oneLine(message: string): string {
   return message.replace(/\s*[\r\n]+\s*/g, ' | ');
 }

@@ -1,4 +1,4 @@
-/** Watches and the events they give (Watcher.Event, AddWatchMode). */
+/** Defines watch modes and watch events (Apache's Watcher.Event and AddWatchMode). */
 
 export const EventType = {
   None: -1,
@@ -25,11 +25,11 @@ export const KeeperState = {
 export type KeeperStateName = keyof typeof KeeperState;
 export type KeeperState = (typeof KeeperState)[KeeperStateName];
 
-/** AddWatchMode */
+/** The modes of `addWatch` (Apache's AddWatchMode). */
 export const AddWatchMode = { PERSISTENT: 0, PERSISTENT_RECURSIVE: 1 } as const;
 export type AddWatchMode = (typeof AddWatchMode)[keyof typeof AddWatchMode];
 
-/** Watcher.WatcherType, for removeWatches and checkWatches. */
+/** The watch types for `removeWatches` and `checkWatches` (Watcher.WatcherType). */
 export const WatcherType = { Children: 1, Data: 2, Any: 3, Persistent: 4, PersistentRecursive: 5 } as const;
 export type WatcherType = (typeof WatcherType)[keyof typeof WatcherType];
 
@@ -37,7 +37,7 @@ const EVENT_NAMES = new Map<number, EventTypeName>(
   (Object.keys(EventType) as EventTypeName[]).map((name) => [EventType[name], name]),
 );
 
-/** The event's name, or `Event<number>` for one that is not known here. */
+/** Returns the name of an event type, or `Event<number>` if the type is unknown. */
 export function eventName(type: number): string {
   return EVENT_NAMES.get(type) ?? `Event${type}`;
 }

@@ -10,14 +10,15 @@ export interface WriteAttempt {
 }
 
 /**
+ * The outcome of a write whose reply was lost.
  * - `unchanged`: the znode still has the required version.
- * - `applied`: the znode has moved on and holds the attempted bytes.
+ * - `applied`: the znode has a newer version and holds the attempted bytes.
  * - `superseded`: another write took the required version, so the attempt can never be applied.
  * - `unknown`: later writes or a deletion have erased the evidence.
  */
 export type WriteVerdict = 'unchanged' | 'applied' | 'superseded' | 'unknown';
 
-/** @param current null if the znode does not exist or cannot be read */
+/** @param current The znode's current state, or null if the znode does not exist or cannot be read. */
 export function judgeWrite(
   attempt: WriteAttempt,
   current: { readonly stat: Pick<Stat, 'czxid' | 'version'>; readonly data: Uint8Array | null } | null,

@@ -1,19 +1,19 @@
-/** Paths of znodes (PathUtils.validatePath). */
+/** Validates and manipulates znode paths. Validation follows PathUtils.validatePath. */
 
-/** The node that holds the configuration of the ensemble (ZooDefs.CONFIG_NODE). */
+/** The znode that holds the ensemble's configuration (ZooDefs.CONFIG_NODE). */
 export const CONFIG_PATH = '/zookeeper/config';
 
 const SLASH = 0x2f;
 const DOT = 0x2e;
 
-/** What is wrong with a path: for whoever words it in another language. */
+/** Describes why a path is invalid, in a form that can be translated. */
 export type PathFault =
   | { readonly kind: 'empty' | 'noSlash' | 'slashAtEnd' | 'emptyName' }
   | { readonly kind: 'dots'; readonly name: string }
-  /** A forbidden UTF-16 unit, as U+0000, and its place from 0. */
+  /** The path contains a forbidden UTF-16 code unit. `unit` has the form `U+0000`, and `at` is its zero-based index. */
   | { readonly kind: 'character'; readonly unit: string; readonly at: number };
 
-/** What is wrong with a path, or null when it is valid. */
+/** Returns the rule that a path violates, or null if the path is valid. */
 export function pathFault(path: string): PathFault | null {
   if (path === '') return { kind: 'empty' };
   if (path[0] !== '/') return { kind: 'noSlash' };
@@ -32,7 +32,9 @@ export function pathFault(path: string): PathFault | null {
   return null;
 }
 
-/** Nothing but printable ASCII, and no name that is empty or begins with a dot: as nearly all paths are. */
+/**
+ * A fast check that covers nearly all paths: only printable ASCII, and no segment that is empty or starts with a dot.
+ */
 function isPlain(path: string): boolean {
   let before = 0;
   for (let i = 0; i < path.length; i++) {
@@ -44,7 +46,7 @@ function isPlain(path: string): boolean {
   return true;
 }
 
-/** Why a path is refused, or null when it is valid. One clause in English, fit for a person. */
+/** Returns an English clause that explains why a path is invalid, or null if the path is valid. */
 export function pathProblem(path: string): string | null {
   const fault = pathFault(path);
   switch (fault?.kind) {
@@ -74,29 +76,31 @@ function isForbiddenUnit(unit: number): boolean {
   );
 }
 
-/** The same for a path to be created: a sequential one is judged with its suffix in place. */
+/**
+ * Like `describeInvalidPath`, for a path that is about to be created. A sequential path is validated with a suffix
+ * appended.
+ */
 export function createPathProblem(path: string, sequential: boolean): string | null {
   return pathProblem(sequential ? `${path}1` : path);
 }
 
-/** The parent's path; the root's parent is null. */
+/** Returns the path of the parent, or null for the root. */
 export function parentPath(path: string): string | null {
   if (path === '/' || path === '') return null;
   const slash = path.lastIndexOf('/');
   return slash <= 0 ? '/' : path.slice(0, slash);
 }
 
-/** The last name; empty for the root. */
+/** Returns the last segment of a path, or an empty string for the root. */
 export function nodeName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** A child's path. */
 export function joinPath(parent: string, name: string): string {
   return parent === '/' ? `/${name}` : `${parent}/${name}`;
 }
 
-/** The paths from the root to this one, both included. */
+/** Returns the root, every ancestor and the path itself, from the top down. */
 export function pathLineage(path: string): string[] {
   const out = ['/'];
   if (path === '/') return out;
@@ -106,15 +110,15 @@ export function pathLineage(path: string): string[] {
   return out;
 }
 
-/** True when `path` is `ancestor` or lies below it. */
+/** Whether `path` is `ancestor` or one of its descendants. */
 export function isWithin(path: string, ancestor: string): boolean {
   return ancestor === '/' || path === ancestor || path.startsWith(`${ancestor}/`);
 }
 
 /**
- * Splits a name into its prefix and its sequence number, if it ends with one: ten digits, or, once the
- * parent's counter has overflowed, a minus sign with nine or ten digits. Where both readings fit (a dash, then ten
- * digits), the dash is taken as a part of the prefix.
+ * Splits a name into its prefix and its sequence number, or returns null if it has none. The suffix is ten digits.
+ * After the parent's counter overflows, it is a minus sign with nine or ten digits. If a dash before ten digits could
+ * be either, it is treated as part of the prefix.
  */
 export function splitSequence(name: string): { readonly prefix: string; readonly sequence: number } | null {
   const digits = /\d{10}$/.exec(name)?.[0];
@@ -128,7 +132,10 @@ export function splitSequence(name: string): { readonly prefix: string; readonly
   return negative === undefined ? null : { prefix: name.slice(0, -10), sequence: Number(negative) };
 }
 
-/** Sequential nodes in the order in which they were made, whatever stands before their numbers; other names are left out. */
+/**
+ * Sorts the names of sequential znodes by sequence number, ignoring their prefixes. Names without a sequence number are
+ * omitted.
+ */
 export function inSequence(names: readonly string[]): string[] {
   return names
     .flatMap((name) => {
@@ -139,20 +146,20 @@ export function inSequence(names: readonly string[]): string[] {
     .map(({ name }) => name);
 }
 
-/** `%010d` of a signed 32-bit number, the suffix of sequential nodes. */
+/** Formats a signed 32-bit number as the suffix of a sequential znode (`%010d`). */
 export function formatSequence(sequence: number): string {
   const text = Math.abs(sequence).toString();
   return sequence < 0 ? `-${text.padStart(9, '0')}` : text.padStart(10, '0');
 }
 
-/** The deepest node at or above all of them. */
+/** Returns the deepest path whose subtree contains all the given paths. */
 export function topOf(paths: readonly string[]): string {
   let top = paths[0] ?? '/';
   while (!paths.every((path) => isWithin(path, top))) top = parentPath(top) ?? '/';
   return top;
 }
 
-/** What a URL-encoded name says (`dubbo%3A%2F%2F10.0.0.7` is `dubbo://10.0.0.7`); null for any other name. */
+/** Decodes a URL-encoded znode name, such as `dubbo%3A%2F%2F10.0.0.7`. Returns null if the name is not URL-encoded. */
 export function decodedName(name: string): string | null {
   if (!/%[\da-f]{2}/i.test(name)) return null;
   try {

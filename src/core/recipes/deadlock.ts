@@ -1,13 +1,16 @@
-/** Clients that wait for each other over several locks. */
+/** Detects deadlocks between sessions that wait for each other's locks. */
 
 export interface Held {
   readonly path: string;
-  /** The sessions that have it. */
+  /** The sessions that hold the lock. */
   readonly holders: readonly bigint[];
   readonly waiting: readonly bigint[];
 }
 
-/** `session` has the lock `holds`, and waits for `waitsFor`, which the next one of the ring has. */
+/**
+ * One link in a deadlock cycle. `session` holds the lock `holds` and waits for the lock `waitsFor`, which the next
+ * session in the cycle holds.
+ */
 export interface Step {
   readonly session: bigint;
   readonly holds: string;
@@ -15,8 +18,9 @@ export interface Step {
 }
 
 /**
- * The rings in which each waits for what the next one has; of sessions that are in several, one ring. A session that
- * waits for what it has itself is none: it may have several threads.
+ * Finds the cycles in which each session waits for a lock that the next one holds. For a session in several cycles,
+ * only one may be reported. A session that waits for its own lock is not a deadlock, because it may have several
+ * threads.
  */
 export function findDeadlocks(locks: readonly Held[]): readonly (readonly Step[])[] {
   const waits = new Map<bigint, { readonly path: string; readonly holder: bigint }[]>();
@@ -41,7 +45,7 @@ export function findDeadlocks(locks: readonly Held[]): readonly (readonly Step[]
 
 type Waits = ReadonlyMap<bigint, readonly { readonly path: string; readonly holder: bigint }[]>;
 
-/** The shortest way from a session back to itself. */
+/** Returns the shortest cycle through a session, or null if there is none. */
 function ringFrom(start: bigint, waits: Waits): readonly Step[] | null {
   const cameBy = new Map<bigint, { readonly from: bigint; readonly path: string }>();
   const next = [start];

@@ -1,6 +1,6 @@
 /**
- * What an instance of a service says of itself: Curator's JSON (ServiceInstance), Dubbo's address in a node's name, and
- * JSON of one's own with an address and a port.
+ * Parses the registration of a service instance. Supports Curator's JSON (ServiceInstance), Dubbo's URL in a znode
+ * name, and custom JSON with an address and a port.
  */
 
 import { decodeUtf8 } from '../base/text.ts';
@@ -9,23 +9,23 @@ import type { RecipeNode } from './node.ts';
 import { readObject } from './who.ts';
 
 export interface Instance {
-  /** Null: many write it so. */
+  /** The library whose format the registration uses. Null for generic JSON. */
   readonly madeBy: 'Curator' | 'Dubbo' | null;
-  /** The framework that registered it through Curator. */
+  /** The framework that registered the instance through Curator. */
   readonly framework?: 'Spring Cloud' | 'Dubbo' | undefined;
-  /** Of Dubbo's, which have none, the application. */
+  /** The instance id. Dubbo URLs have none, so the application name is used. */
   readonly id: string;
-  /** `host:port`, or as much of it as is said. */
+  /** The address as `host:port`. A part that the registration omits is missing here too. */
   readonly address: string;
-  /** False: it takes no requests just now. */
+  /** Whether the instance currently accepts requests. */
   readonly enabled: boolean;
-  /** Wall clock, ms; null where it is not said. */
+  /** The registration time as Unix time in milliseconds, or null if it is not recorded. */
   readonly registeredMs: number | null;
-  /** Of the payload, or the address' query; each as text. */
+  /** The fields of the payload, or the query parameters of a Dubbo URL, as text. */
   readonly says: readonly (readonly [name: string, value: string])[];
 }
 
-/** Null: that is no instance of a service. */
+/** Returns null if the znode is not a service registration. */
 export function readInstance({ name, value }: RecipeNode): Instance | null {
   if (/^\w+%3A%2F%2F/i.test(name)) return readDubbo(name);
   if (value == null) return null;
@@ -66,13 +66,17 @@ function isUp(says: Instance['says']): boolean {
   return status.trim() === '' || status.toUpperCase() === 'UP';
 }
 
-/** Only under a name that no recipe gives: whoever waits for a lock may say its address, too. */
+/**
+ * Parses custom JSON. Znodes with a known recipe name are excluded, because a lock contender may also store its
+ * address.
+ */
 function readPlain(
   name: string,
   { address, host = address, port, ...payload }: Readonly<Record<string, unknown>>,
 ): Instance | null {
   if (typeof host !== 'string' || !Number.isInteger(port) || (readName(name)?.row ?? null) !== null) return null;
-  // A Kafka broker is a cluster member, and its `version` is that of the JSON format.
+  // `jmx_port` identifies a Kafka broker. That is a cluster member and not a service, and its `version` field refers to
+  // the JSON format.
   if ('jmx_port' in payload) return null;
   return {
     madeBy: null,
@@ -84,7 +88,7 @@ function readPlain(
   };
 }
 
-/** The fields of a payload, nested ones by their path; Java's class is of no interest. */
+/** Flattens a payload into pairs of dotted path and value. Java's `@class` fields are omitted. */
 function flat(payload: unknown, above = ''): [string, string][] {
   if (payload === null || payload === undefined) return [];
   if (typeof payload !== 'object' || Array.isArray(payload))
@@ -94,7 +98,7 @@ function flat(payload: unknown, above = ''): [string, string][] {
   );
 }
 
-/** `dubbo://10.0.0.1:20880/com.Api?version=1.0`, percent-encoded. */
+/** Parses a percent-encoded URL such as `dubbo://10.0.0.1:20880/com.Api?version=1.0`. */
 function readDubbo(name: string): Instance | null {
   let url: string;
   try {

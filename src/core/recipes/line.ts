@@ -1,4 +1,4 @@
-/** Nodes that stand in a line: locks, locks that readers share, elections. */
+/** Recognizes the recipes that queue sequential znodes: locks, read-write locks and elections. */
 
 import type { Confidence } from '../model/confidence.ts';
 import { isDistinctiveName, readName, type NameRow } from './names.ts';
@@ -34,10 +34,10 @@ export const placeOf = ({ name, stat, value }: RecipeNode, above = '', mode: Pla
   claimsLead: claimsLead(value),
 });
 
-/** Whether a node is known to belong to no session. */
+/** Whether a znode is known not to be ephemeral. Returns false if its stat was not read. */
 export const isLasting = ({ stat }: RecipeNode | Place): boolean => stat != null && stat.ephemeralOwner === 0n;
 
-/** @param limit how many may hold it at once; null where that is not known */
+/** @param limit The maximum number of concurrent holders, or null if it is unknown. */
 export function recogniseLine(folder: Folder, limit: number | null): Recipe | null {
   const read = folder.children.flatMap((node): InLine[] => {
     const reading = readName(node.name);
@@ -77,7 +77,10 @@ export function recogniseLine(folder: Folder, limit: number | null): Recipe | nu
   };
 }
 
-/** The first has it; of readers, all before the first who writes. */
+/**
+ * Returns the first `limit` contenders. If the first contender is a reader, returns all readers before the first
+ * writer.
+ */
 function headsOf(line: readonly InLine[], limit: number): readonly InLine[] {
   if (line[0]?.row?.role !== 'read') return line.slice(0, limit);
   const writer = line.findIndex(({ row }) => row?.role !== 'read');

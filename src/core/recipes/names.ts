@@ -1,38 +1,44 @@
 /**
- * How the nodes of recipes are named: one row for each. In: a node's name. Out: its row and its place in the order.
- * Must hold: what a library does not name so is not taken for its own.
+ * Identifies recipe znodes by name, with one rule for each naming convention. A name is attributed to a library only if
+ * that library really uses it.
  *
- * From the sources of Apache Curator (curator-recipes), kazoo (kazoo/recipe), ZooKeeper's own recipes, and of the
- * products that are named.
+ * The rules come from the sources of Apache Curator (curator-recipes), kazoo (kazoo/recipe), ZooKeeper's own recipes,
+ * and the other products named below.
  */
 
 import { splitSequence } from '../model/zpath.ts';
 
 export type Role =
-  /** Stands in a line: the first has it. */
+  /** A contender in a wait queue, where the first one holds the lock or leads. */
   | 'exclusive'
   | 'candidate'
   | 'read'
   | 'write'
-  /** Has it, however many there are. */
+  /** A holder or member, regardless of how many others there are. */
   | 'lease'
   | 'member'
-  /** Something to be done. */
+  /** A work item in a queue. */
   | 'item'
-  /** A service at an address. */
+  /** A service instance with an address. */
   | 'provider'
-  /** An id made by chance, whatever it stands for. One of a hundred ends like a sequential name. */
+  /** A random id with any purpose. About 1 in 100 ends in ten digits and so looks like a sequential name. */
   | 'id';
 
 export interface NameRow {
-  /** Null: many name them so. */
+  /** The library or product that uses this name. Null if many do. */
   readonly madeBy: string | null;
   readonly role: Role;
-  /** Of the name without its sequence number and without Curator's protection. What it captures goes before the number in a queue's order. */
+  /**
+   * Matches the name without its sequence number and without Curator's protection prefix. In a queue, the captured
+   * group is sorted before the sequence number.
+   */
   readonly stem: RegExp;
   readonly sequential: boolean;
   readonly ephemeral: boolean;
-  /** Clients see those of the same word alone: another's node in the same folder stops nobody. */
+  /**
+   * Clients only respect znodes with the same naming scheme. A znode with another scheme under the same parent does not
+   * block them.
+   */
   readonly tongue: string;
   /** Whether the name alone identifies the recipe. A name such as `lock-` or `n_` may also be used for other things. */
   readonly isDistinctive: boolean;
@@ -80,7 +86,9 @@ const NAME_ROWS: readonly NameRow[] = [
   row('Dubbo', 'provider', /^\w+%3A%2F%2F/i, false),
 ];
 
-/** A node that is the whole election: who made it leads. By its name, and what stands above it. */
+/**
+ * Elections that consist of a single znode, whose creator is the leader. They are identified by the end of the path.
+ */
 export const LEADER_NODES: readonly { readonly madeBy: string; readonly path: RegExp }[] = [
   { madeBy: 'Hadoop ActiveStandbyElector', path: /\/ActiveStandbyElectorLock$/ },
   { madeBy: 'Kafka', path: /\/controller$/ },
@@ -89,7 +97,9 @@ export const LEADER_NODES: readonly { readonly madeBy: string; readonly path: Re
   { madeBy: 'Patroni', path: /\/service\/[^/]+\/leader$/ },
 ];
 
-/** `_c_<uuid>-`, by which a client of Curator finds its own node again after a lost answer (ProtectedUtils). */
+/**
+ * Matches `_c_<uuid>-`, the prefix with which a Curator client finds its own znode after a lost reply (ProtectedUtils).
+ */
 const PROTECTION = /^_c_[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}-/;
 
 /** A time in milliseconds, such as the start code in HBase's `host,16020,1700000000001`, is not a sequence number. */
@@ -102,15 +112,15 @@ export function isDistinctiveName(name: string): boolean {
 }
 
 export interface NameReading {
-  /** Null: a sequential name that many may give. */
+  /** The matching rule, or null for a sequential name that matches no rule. */
   readonly row: NameRow | null;
-  /** Negative once the parent's counter has overflowed; null: it has no number. */
+  /** The sequence number, or null if the name has none. It is negative after the parent's counter has overflowed. */
   readonly sequence: number | null;
-  /** Goes before the number in a queue's order: a priority, or when it is due. */
+  /** A queue item's priority or due time, which is sorted before the sequence number. */
   readonly rank: string;
 }
 
-/** What a name says; null for one that no recipe gives. */
+/** Parses a znode name. Returns null if it neither matches a rule nor has a sequence number. */
 export function readName(name: string): NameReading | null {
   const own = name.startsWith('_c_') ? name.replace(PROTECTION, '') : name;
   const unnumbered = readStem(own, false);
@@ -119,7 +129,7 @@ export function readName(name: string): NameReading | null {
   const { prefix, sequence } = split;
   const numbered = readStem(prefix, true);
   if (numbered !== null) return { ...numbered, sequence };
-  // A dash before ten digits is a minus where the name without it is a known one.
+  // A dash before ten digits is a minus sign if the name without the dash matches a rule.
   const negative = prefix.endsWith('-') ? readStem(prefix.slice(0, -1), true) : null;
   if (negative !== null) return { ...negative, sequence: -sequence };
   return unnumbered === null ? { row: null, sequence, rank: '' } : { ...unnumbered, sequence: null };

@@ -1,9 +1,9 @@
-/** What the recogniser is given, and what it says. */
+/** Defines the input and output types of recipe recognition. */
 
 import type { Confidence } from '../model/confidence.ts';
 import type { Stat } from '../model/stat.ts';
 
-/** A child of a folder. What is left out was not read. */
+/** A child of a recipe's parent znode. An absent field has not been read. */
 export interface RecipeNode {
   readonly name: string;
   readonly stat?: Stat | undefined;
@@ -11,12 +11,14 @@ export interface RecipeNode {
 }
 
 export interface Folder {
-  /** Its last name tells an election from a lock where both have nodes of the same names. */
+  /** The path also distinguishes an election from a lock when both use the same child names. */
   readonly path: string;
   readonly stat?: Stat | undefined;
   readonly value?: Uint8Array | null | undefined;
   readonly children: readonly RecipeNode[];
-  /** Children of other nodes that belong to it, by what stands behind its path: `/leases`, `-__lock__`. */
+  /**
+   * The children of related znodes, keyed by the suffix that is appended to `path`, such as `/leases` or `-__lock__`.
+   */
   readonly beside?: Readonly<Record<string, readonly RecipeNode[]>>;
   /** The keys of `beside` whose znodes do not exist or could not be read. */
   readonly missing?: readonly string[];
@@ -37,16 +39,19 @@ export const RECIPE_KINDS = [
 ] as const;
 export type RecipeKind = (typeof RECIPE_KINDS)[number];
 
-/** One that takes part. */
+/** A participant in a recipe, such as a lock holder or a group member. */
 export interface Place {
-  /** Behind the folder's path: `/x-lock-0000000001`; empty where the folder itself is the node. */
+  /**
+   * The participant's path relative to the parent, such as `/x-lock-0000000001`. It is empty if the parent itself is
+   * the participant.
+   */
   readonly node: string;
-  /** Of a lock that readers share. */
+  /** The access mode in a read-write lock. Null for all other recipes. */
   readonly mode: 'read' | 'write' | null;
   readonly stat: Stat | null;
-  /** What its value says of it, where that is short and readable. */
+  /** The participant's identity as stored in its value, or null if the value has no short, readable name. */
   readonly who: string | null;
-  /** Its value says that it leads the others. */
+  /** Whether the participant's value says that it is the leader. */
   readonly claimsLead: boolean;
 }
 
@@ -54,25 +59,31 @@ export interface Recipe {
   readonly kind: RecipeKind;
   /** Confirmed if the znodes follow a library's recipe, and inferred if they only resemble one. */
   readonly confidence: Confidence;
-  /** The class, or the product, that names its nodes so: `Curator InterProcessMutex`. Null: many do. */
+  /**
+   * The class or product whose naming convention the znodes follow, such as `Curator InterProcessMutex`. Null if the
+   * convention is generic.
+   */
   readonly madeBy: string | null;
-  /** Those who have it, lead, take part, or are being worked on, in their order. */
+  /** The current holders, leaders, members or claimed queue items, in order. */
   readonly holders: readonly Place[];
-  /** In the order in which they get it; of a service, its consumers. */
+  /** The waiting participants in queue order. For a service, these are its consumers. */
   readonly waiting: readonly Place[];
-  /** How many may hold it at once; null: not known from the nodes. */
+  /** The maximum number of concurrent holders, or null if the znodes do not reveal it. */
   readonly limit: number | null;
-  /** It has more than one holder because clients of different libraries do not see each other there. */
+  /** Whether there are several holders because clients of different libraries ignore each other's znodes. */
   readonly rivals: boolean;
-  /** Its nodes belong to sessions, so that a persistent one is a leftover. */
+  /** Whether the recipe's znodes should be ephemeral. If so, a persistent one is a leftover. */
   readonly ephemeral: boolean;
-  /** Ends by itself then, wall clock in ms, whoever lives; null: it does not. */
+  /**
+   * The expiry time as Unix time in milliseconds, which is independent of any session. Null if the recipe does not
+   * expire.
+   */
   readonly untilMs: number | null;
-  /** What has to be read to be sure, as in `Folder.beside`, and was not given. */
+  /** The keys of `RecipeParentNode.beside` that the caller must still read to get a complete result. */
   readonly wants: readonly string[];
 }
 
-/** What a recipe says where it does not say more. */
+/** The default fields of a recognized recipe, without any participants. */
 export const NOBODY = {
   confidence: 'inferred',
   madeBy: null,

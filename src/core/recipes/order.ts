@@ -1,4 +1,4 @@
-/** The order in which sequential nodes were made. */
+/** Sorts sequential znodes in the order in which they were created. */
 
 import type { Stat } from '../model/stat.ts';
 
@@ -8,14 +8,15 @@ export interface Numbered {
 }
 
 /**
- * Whether a number was given by a counter at its end, and no longer tells the order. A server never lowers a parent's counter
- * (DataTree.createNode): it gives the highest number again and again, and negative ones to creations that come together.
+ * Whether the number comes from an exhausted counter, and so no longer reflects creation order. A server never lowers a
+ * parent's counter (DataTree.createNode). It repeats the highest number, and assigns negative numbers to concurrent
+ * creates.
  */
 export const isSpent = ({ sequence }: Numbered): boolean => sequence < 0 || sequence === 0x7fff_ffff;
 
 /**
- * In the order of their numbers. The parent's counter has 32 bits with a sign: once it is spent, the transactions
- * that made the nodes tell, and where those are not known, a negative number comes behind the others.
+ * Sorts znodes by sequence number. The parent's counter is a signed 32-bit integer, so after an overflow the znodes are
+ * sorted by czxid instead. If a stat is missing, negative numbers sort last.
  */
 export function inOrder<T extends Numbered>(nodes: readonly T[]): T[] {
   if (!nodes.some(isSpent)) return nodes.toSorted((a, b) => a.sequence - b.sequence);

@@ -1,7 +1,7 @@
 /**
- * Tells which recipe a folder is, who has it and who waits, from its nodes alone. In: the names of its children, and as
- * much of their stats and values as was read. Out: the recipe, or null. Must hold: the order is that of the sequence
- * numbers, never of names; what was not read is taken for unknown, and `wants` says what would tell.
+ * Determines which recipe a znode implements, who holds it and who is waiting. The input is the names of its children,
+ * plus any stats and values that were read. Participants are ordered by sequence number, never by name. Unread data is
+ * treated as unknown, and `wants` lists what else the caller should read.
  */
 
 import { decodeUtf8 } from '../base/text.ts';
@@ -14,7 +14,10 @@ import { inOrder } from './order.ts';
 import { readObject, whoOf } from './who.ts';
 
 export interface RecogniseOptions {
-  /** How many may hold it at once, where somebody knows: Curator's first InterProcessSemaphore looks like a lock. */
+  /**
+   * The maximum number of concurrent holders, if the user knows it. Curator's original InterProcessSemaphore otherwise
+   * looks like a lock.
+   */
   readonly limit?: number | null;
 }
 
@@ -38,20 +41,21 @@ export function recognise(folder: Folder, { limit = null }: RecogniseOptions = {
 
 function leaderNode({ path, stat, value }: Folder): Recipe | null {
   const found = LEADER_NODES.find((each) => each.path.test(path));
-  // What ever had children is a folder that happens to be called so.
+  // A znode that has ever had children is an ordinary parent that happens to have this name.
   if (found === undefined || (stat?.cversion ?? 0) !== 0) return null;
   return {
     ...NOBODY,
     kind: 'election',
     madeBy: found.madeBy,
     limit: 1,
-    // Only the product's lens can judge a persistent one. Kafka's /controller is persistent during a KRaft migration.
+    // Only the product's lens can decide whether a persistent znode is a problem. Kafka's /controller is persistent
+    // during a KRaft migration.
     ephemeral: false,
     holders: [{ node: '', mode: null, stat: stat ?? null, who: whoOf(value), claimsLead: false }],
   };
 }
 
-/** kazoo's NonBlockingLease: a persistent node with its holder and its end in UTC. */
+/** Recognizes kazoo's NonBlockingLease: a persistent znode that stores the holder and the expiry time in UTC. */
 function lease({ children }: Folder): Recipe | null {
   const node = children.find(({ name }) => name === 'lease_holder');
   if (node === undefined) return null;
@@ -69,7 +73,10 @@ function lease({ children }: Folder): Recipe | null {
   };
 }
 
-/** `2026-01-02T03:04:05`, maybe with a fraction: ms since 1970, by the days of years that begin in March; null: no time. */
+/**
+ * Parses a UTC time such as `2026-01-02T03:04:05` into Unix milliseconds, ignoring any fraction. Returns null if the
+ * text is invalid. The day count starts each year in March, so that the leap day comes last.
+ */
 function readUtc(text: string): number | null {
   const match = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)/.exec(text);
   if (match === null) return null;
@@ -80,7 +87,7 @@ function readUtc(text: string): number | null {
   return (((days * 24 + hour) * 60 + minute) * 60 + second) * 1000;
 }
 
-/** From the first of March of the year 0. */
+/** The number of days from 0000-03-01 to 1970-01-01. */
 const DAYS_TO_1970 = 719_468;
 
 const hasOnly = (children: readonly RecipeNode[], ...names: readonly string[]): boolean =>
@@ -98,8 +105,9 @@ const ordered = (nodes: readonly RecipeNode[]): RecipeNode[] =>
   );
 
 /**
- * Curator's InterProcessSemaphoreV2. Whoever takes a place has the lock in `locks` meanwhile, and makes its node in
- * `leases` before there is room: with more than one lease, the last one is that of the first who waits.
+ * Recognizes Curator's InterProcessSemaphoreV2. An acquiring client holds the mutex in `locks`, and creates its znode
+ * in `leases` before a lease is free. So if there are waiters and more than one lease znode, the last lease znode
+ * belongs to the first waiter.
  */
 function curatorSemaphore({ children, beside }: Folder): Recipe | null {
   // `locks` is a container, which the server removes when no client waits.
@@ -124,10 +132,10 @@ function curatorSemaphore({ children, beside }: Folder): Recipe | null {
   };
 }
 
-/** The short-lived znode that our own `queue.put` creates beside `entries` (client/receipt.ts). */
+/** Matches the short-lived receipt znode that our own `queue.put` creates next to `entries`. */
 const PUT_RECEIPT = /^_c_[-0-9a-f]{36}-put$/;
 
-/** kazoo's LockingQueue: a node in `taken` for each entry that somebody works on. */
+/** Recognizes kazoo's LockingQueue, which has a znode in `taken` for each claimed entry. */
 function lockingQueue({ children, beside }: Folder): Recipe | null {
   if (
     !hasOnly(
@@ -157,7 +165,7 @@ function doubleBarrier({ children }: Folder): Recipe | null {
   return { ...NOBODY, kind: 'barrier', madeBy: 'DoubleBarrier', holders: inside.map((node) => placeOf(node)) };
 }
 
-/** Items in the order in which they are taken: by their priority or time, then by their number. */
+/** Sorts queue items in the order in which they are taken: by priority or due time, and then by sequence number. */
 function inQueue(nodes: readonly RecipeNode[]): RecipeNode[] {
   const rank = new Map(nodes.map(({ name }) => [name, readName(name)?.rank ?? '']));
   const of = ({ name }: RecipeNode): string => rank.get(name) ?? '';
@@ -185,7 +193,10 @@ function queue({ children }: Folder): Recipe | null {
 
 const HEX_NAME = /^[0-9a-f]{32}$/;
 
-/** kazoo's Semaphore: its own value is how many may hold it, and those who wait have a lock beside it. */
+/**
+ * Recognizes kazoo's Semaphore. The parent's value is the maximum number of holders, and waiters queue in a sibling
+ * lock znode.
+ */
 function kazooSemaphore({ children, value, beside, missing }: Folder): Recipe | null {
   if (children.length === 0 || !children.every(({ name }) => HEX_NAME.test(name)) || children.some(isLasting))
     return null;
@@ -193,12 +204,12 @@ function kazooSemaphore({ children, value, beside, missing }: Folder): Recipe | 
   if (value !== undefined && !(Number.isInteger(limit) && limit > 0)) return null;
   const line = beside?.['-__lock__'];
   const hasLock = line !== undefined && missing?.includes('-__lock__') !== true;
-  // Whoever has the lock beside it looks for room.
+  // The holder of the sibling lock is itself waiting for a free lease.
   const waiting = ordered(line ?? []).map((node) => placeOf(node, '-__lock__'));
   return {
     ...NOBODY,
     kind: 'semaphore',
-    // Any registry may use 32 hexadecimal digits as names, so only the lock beside it proves the recipe.
+    // Any registry may use 32 hexadecimal digits as names, so only the sibling lock proves the recipe.
     confidence: hasLock ? 'confirmed' : 'inferred',
     madeBy: 'kazoo Semaphore',
     limit: Number.isInteger(limit) ? limit : null,
@@ -210,7 +221,10 @@ function kazooSemaphore({ children, value, beside, missing }: Folder): Recipe | 
 
 const DUBBO_FOLDERS = ['providers', 'consumers', 'routers', 'configurators'];
 
-/** An interface of Dubbo's: who offers it and who calls it stand in folders of their own (ZookeeperRegistry). */
+/**
+ * Recognizes a Dubbo interface, which lists its providers and its consumers under separate children
+ * (ZookeeperRegistry).
+ */
 function dubboInterface({ path, children, beside }: Folder): Recipe | null {
   if (children.length === 0 || !children.every(({ name }) => DUBBO_FOLDERS.includes(name))) return null;
   const base = { ...NOBODY, kind: 'service', confidence: 'confirmed', madeBy: 'Dubbo' } as const;
@@ -227,10 +241,13 @@ function dubboInterface({ path, children, beside }: Folder): Recipe | null {
   };
 }
 
-/** Instances of a service, whose names may be sequential: what they say tells them from a line. */
+/**
+ * Recognizes the instances of a service. Their names may be sequential, so only their values distinguish them from lock
+ * contenders.
+ */
 function service({ path, children }: Folder): Recipe | null {
   const instance = children.map(readInstance).find((each) => each !== null);
-  // Dubbo names its consumers and its rules as it names providers.
+  // Dubbo uses the same name format for consumers and rules as for providers.
   if (instance?.madeBy === 'Dubbo' && /\/(?:consumers|routers|configurators)$/.test(path)) return null;
   return instance == null
     ? null
@@ -243,7 +260,7 @@ function service({ path, children }: Folder): Recipe | null {
       };
 }
 
-/** Nodes of sessions side by side: members of a group. */
+/** Recognizes a group, whose members are ephemeral children of one parent. */
 function members({ path, children }: Folder): Recipe | null {
   if (children.every(({ name }) => LEADER_NODES.some((each) => each.path.test(`${path}/${name}`)))) return null;
   const [named] = rowsOf(children, 'member');

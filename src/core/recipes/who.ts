@@ -1,19 +1,22 @@
-/** Who a node belongs to, as its value says: a name, an address, a few fields of JSON, or Hadoop's own record. */
+/**
+ * Extracts the identity of a recipe participant from its znode's value: a name, an address, a JSON field or a Hadoop
+ * protobuf record.
+ */
 
 import { decodeUtf8 } from '../base/text.ts';
 
-/** A value this long says more than a name. */
+/** A longer text is probably not just a name. */
 const WHO_LENGTH_MAX = 60;
 const JSON_LENGTH_MAX = 4_096;
-/** Of a JSON object, the first of these that is there. */
+/** The JSON fields that may identify a participant, in order of preference. */
 const NAMING_FIELDS = ['holder', 'name', 'hostname', 'host', 'address', 'id'] as const;
 
-/** Null: it says nothing that is short and can be read. */
+/** Returns null if the value contains no short, printable identity. */
 export function whoOf(value: Uint8Array | null | undefined): string | null {
   if (value == null || value.length === 0 || value.length > JSON_LENGTH_MAX) return null;
   const text = decodeUtf8(value).trim();
   if (text.startsWith('{')) return whoInJson(text);
-  // kazoo's Semaphore gives the lock beside it its identifier as Python writes bytes.
+  // kazoo's Semaphore stores the identifier in its sibling lock as a Python bytes literal (`b'…'`).
   return short(text.replace(/^b'(.*)'$/, '$1')) ?? whoInRecord(value);
 }
 
@@ -33,7 +36,10 @@ function whoInJson(text: string): string | null {
 
 const LEADING = /^(?:leader|master|primary)$/i;
 
-/** Whether a member calls itself the leader: by that word alone, or as its role in JSON, as Patroni's do. */
+/**
+ * Whether a member's value says that it is the leader, either as a single word or as a JSON field such as Patroni's
+ * `role`.
+ */
 export function claimsLead(value: Uint8Array | null | undefined): boolean {
   if (value == null || value.length > JSON_LENGTH_MAX) return false;
   const text = decodeUtf8(value).trim();
@@ -44,7 +50,7 @@ export function claimsLead(value: Uint8Array | null | undefined): boolean {
   );
 }
 
-/** The fields of a JSON object; null for any other text. */
+/** Parses a JSON object. Returns null for any other text. */
 export function readObject(text: string): Readonly<Record<string, unknown>> | null {
   try {
     const read: unknown = JSON.parse(text);
@@ -55,8 +61,8 @@ export function readObject(text: string): Readonly<Record<string, unknown>> | nu
 }
 
 /**
- * The most telling text of a protobuf record that has short texts: of Hadoop's ActiveNodeInfo its third, the host; of
- * YARN's ActiveRMInfoProto its second, the id of the resource manager.
+ * Extracts the most useful string from a protobuf record with short strings. That is field 3 (the host) of Hadoop's
+ * ActiveNodeInfo, and field 2 (the resource manager id) of YARN's ActiveRMInfoProto.
  */
 function whoInRecord(value: Uint8Array): string | null {
   const texts = new Map<number, string>();

@@ -1,4 +1,4 @@
-/** Cancellation made here: a source, a source that follows another, and waiting that can be cut short. */
+/** Helpers for cancellation: cancel sources, timeouts and cancellable waiting. */
 
 import type { Clock } from '../base/clock.ts';
 import { onCancel, type CancelSignal } from '../base/signal.ts';
@@ -6,11 +6,11 @@ import { CancelledError, ZooError } from '../model/errors.ts';
 
 export interface CancelSource {
   readonly signal: CancelSignal;
-  /** Later calls do nothing. */
+  /** Aborts the signal. Further calls have no effect. */
   cancel(reason?: unknown): void;
 }
 
-/** @param parent cancels this one too */
+/** @param parent A signal that also cancels the new source. Call `release` to detach from it. */
 export function createCancel(parent?: CancelSignal): CancelSource & { readonly release: () => void } {
   let aborted = false;
   let reason: unknown;
@@ -37,21 +37,20 @@ export function createCancel(parent?: CancelSignal): CancelSource & { readonly r
     listeners = [];
     for (const listener of told) listener();
   };
-  // The parent may outlive this one by far: whoever made it lets go of the parent when the work is done.
+  // The parent may live much longer than this source, so the creator must call `release` when its work is done.
   const release = onCancel(parent, () => cancel(parent?.reason));
   return { signal, cancel, release };
 }
 
-/** @throws CancelledError when the signal has come */
+/** @throws CancelledError if the signal is aborted. */
 export function throwIfCancelled(signal: CancelSignal | undefined): void {
   if (signal?.aborted === true) throw new CancelledError();
 }
 
 /**
- * The work's result, or `late` when it takes longer. The work is cancelled when its time is up.
+ * Returns the result of `work`, or `fallback` if it does not finish in time. On timeout, the work is cancelled.
  *
- * @param timeoutMs ms
- * @throws CancelledError when the caller's own signal came; what the work throws
+ * @throws CancelledError if the caller's signal is aborted. Errors from `work` are passed on.
  */
 export async function withTimeout<T, L>(
   clock: Clock,
@@ -78,7 +77,11 @@ export async function withTimeout<T, L>(
   }
 }
 
-/** Waits. @throws CancelledError when the signal comes first */
+/**
+ * Resolves after the delay.
+ *
+ * @throws CancelledError if the signal is aborted first.
+ */
 export function pause(clock: Clock, delayMs: number, signal?: CancelSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     let stopTimer: () => void = () => undefined;
@@ -94,7 +97,7 @@ export function pause(clock: Clock, delayMs: number, signal?: CancelSignal): Pro
   });
 }
 
-/** Resolves when the signal is given. */
+/** Resolves when the signal is aborted. */
 export function aborted(signal: CancelSignal): Promise<void> {
   return new Promise((resolve) => {
     if (signal.aborted) resolve();
@@ -102,7 +105,9 @@ export function aborted(signal: CancelSignal): Promise<void> {
   });
 }
 
-/** For `catch`: null where a server or the network failed; a cancellation and a bug are thrown on. */
+/**
+ * A `catch` handler that turns a server or network error into null. It rethrows cancellations and unexpected errors.
+ */
 export function unlessCancelled(error: unknown): null {
   if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
   return null;

@@ -1,13 +1,13 @@
-/** Many small tasks, a bounded number of them at a time. */
+/** Runs many asynchronous tasks with limited concurrency. */
 
 import type { CancelSignal } from '../base/signal.ts';
 import { throwIfCancelled } from './cancel.ts';
 
 /**
- * Runs `task` on each item, at most `atOnceMax` at a time, started in the order of the items.
+ * Runs `task` for each item in order, with at most `maxConcurrency` tasks running at a time.
  *
- * @returns the results in the order of the items
- * @throws what a task throws first, after which no further one is started; CancelledError
+ * @returns The results in the order of the items.
+ * @throws The first error from a task, after which no further task starts, or CancelledError if the signal is aborted.
  */
 export async function mapPooled<T, R>(
   items: readonly T[],

@@ -1,17 +1,19 @@
-/** Calls that may come in storms, let through at most once in an interval; the last one is never lost. */
+/** Limits a function to at most one run per interval. The last request in a burst always results in a run. */
 
 import type { CancelTimer, Clock } from '../base/clock.ts';
 
 export interface Throttle {
-  /** Asks for a run: at once when the last one is long enough ago, else when it will be. */
+  /**
+   * Runs the function immediately if the interval has passed, and otherwise schedules it for the end of the interval.
+   */
   request(): void;
-  /** Runs now if a run is outstanding. */
+  /** Runs the function now if a run is scheduled. */
   flush(): void;
-  /** Forgets an outstanding run; nothing runs any more. */
+  /** Cancels any scheduled run and ignores all further requests. */
   stop(): void;
 }
 
-/** @param intervalMs least time between the starts of two runs */
+/** @param intervalMs The minimum time between the starts of two runs. */
 export function createThrottle(clock: Clock, intervalMs: number, run: () => void): Throttle {
   let lastMs = Number.NEGATIVE_INFINITY;
   let timer: CancelTimer | null = null;

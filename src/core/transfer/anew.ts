@@ -1,8 +1,8 @@
-/** An export that begins anew. */
+/** Supports restarting an export from scratch instead of resuming it. */
 
 import type { ExportOutput } from './ports.ts';
 
-/** The same output, as if no earlier run had left anything of it. */
+/** Wraps an output so that it ignores any data left by an interrupted run. */
 export function anew(output: ExportOutput): ExportOutput {
   return {
     name: output.name,

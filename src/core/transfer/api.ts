@@ -1,6 +1,6 @@
 /**
- * The job engine's face: what a job is asked to do, what it tells while it runs, and what is left of it. Whoever
- * drives it (the app's transfer service, the command line) brings sessions, files and logs; the engine brings the rules.
+ * The public types of the job engine: job specifications, progress and results. The caller (the app's transfer service
+ * or the CLI) provides sessions, files and logs.
  */
 
 import type { Clock } from '../base/clock.ts';
@@ -13,70 +13,78 @@ import type { AppendLog, ExportInput, ExportOutput, TransferTools } from './port
 import type { Difference, Kind } from './record.ts';
 import type { KindTeller } from './source.ts';
 
-/** A subtree of an ensemble. */
+/** A subtree of a live ensemble. */
 export interface LiveSide {
   readonly kind: 'live';
   readonly source: EndpointSource;
-  /** Absolute, without the chroot. */
+  /** The absolute path of the subtree, without the chroot. */
   readonly path: string;
-  /** Tells containers and TTL nodes, which the protocol shows as persistent ones (DataNode.copyStat hides their owner). */
+  /**
+   * Identifies container and TTL znodes, which the protocol reports as persistent (DataNode.copyStat hides their
+   * owner).
+   */
   readonly kinds?: KindTeller | null;
 }
 
-/** An export, ours or a foreign one, or a part of it. */
+/** An export file or a subtree within one. The file may come from Zooscope or from another tool. */
 export interface FileSide {
   readonly kind: 'file';
   readonly input: ExportInput;
-  /** Relative path of the part that is meant; empty for all of it. */
+  /** The path of the subtree, relative to the root of the export. Empty for the whole export. */
   readonly below: string;
 }
 
 export type Side = LiveSide | FileSide;
 
 /**
- * What becomes of a node that is there already, and differs:
- * - skip: it stays as it is
- * - unchanged: it is overwritten when it is still what it was when the export was made (same czxid, mzxid and
- *   aversion); else it stays, and is reported
- * - overwrite: it is overwritten, with the version that was seen
- * - stop: the job ends there
+ * What to do with a target znode that already exists and differs.
+ * - skip: leave it unchanged.
+ * - unchanged: overwrite it only if it has not changed since the export (same czxid, mzxid and aversion). Otherwise
+ *   skip and report it.
+ * - overwrite: overwrite it, conditional on the version that was read.
+ * - stop: end the job.
  */
 export const POLICIES = ['skip', 'unchanged', 'overwrite', 'stop'] as const;
 export type Policy = (typeof POLICIES)[number];
 
-/** A chosen node of a comparison; `below`: with everything below it. Relative. */
+/** A selected znode. `path` is relative to the job's root. If `below` is true, all descendants are selected too. */
 export interface Choice {
   readonly path: string;
   readonly below: boolean;
-  /** The node itself is only made where it is missing: it leads to others. */
+  /** The znode is only needed as an ancestor: it is created if it is missing, and never modified. */
   readonly ifMissing?: boolean | undefined;
 }
 
-/** Left out, the one of docs/export-format.md, which holds everything; `zkui`: text for people who edit in it. */
+/**
+ * An alternative export format. `zkui` is zkui's editable text format. The default is the lossless format in
+ * docs/export-format.md.
+ */
 export type ExportFormat = 'zkui';
 
-/** The work of one job. */
+/** Describes what a job should do. */
 export type Work =
   | {
       readonly kind: 'export';
       readonly from: LiveSide;
       readonly to: ExportOutput;
       readonly format?: ExportFormat | undefined;
-      /** Null or left out: all. The root is always there, since a file has one. */
+      /**
+       * The znodes to export. Null or absent means all. The root is always included, because every export file has one.
+       */
       readonly only?: readonly Choice[] | null | undefined;
     }
-  /** Import, copy, restore of a part, and "apply these": the one who asks names it. */
+  /** Writes a source to a target. Import, copy, partial restore and applying selected differences all use this kind. */
   | {
       readonly kind: 'write';
       readonly from: Side;
       readonly to: LiveSide;
       readonly policy: Policy;
-      /** Nodes that only the target has are removed. Never for 'skip' and 'stop'. */
+      /** Whether to delete znodes that exist only in the target. Ignored for the policies `skip` and `stop`. */
       readonly removeExtra: boolean;
-      /** Null for all. */
+      /** The znodes to write. Null means all. */
       readonly only: readonly Choice[] | null;
     }
-  /** A copy, a check that all of it arrived, then a deletion of what was copied and has not changed since. */
+  /** Copies the subtree, verifies the copy, and then deletes the source znodes that have not changed since. */
   | { readonly kind: 'move'; readonly from: LiveSide; readonly to: LiveSide; readonly policy: Policy }
   | { readonly kind: 'delete'; readonly at: LiveSide }
   | {
@@ -92,38 +100,46 @@ export type Work =
   | { readonly kind: 'compare'; readonly a: Side; readonly b: Side };
 
 export interface JobOptions {
-  /** Nothing is written, to no ensemble and no file; the items tell what would be. */
+  /** If true, nothing is written to any ensemble or file. The reported items show what would happen. */
   readonly dryRun: boolean;
-  /** Ephemeral nodes are taken along (written as persistent ones never: they become ephemerals of the job's session, so writing refuses them). Default false. */
+  /**
+   * Whether to include ephemeral znodes. They are never written to an ensemble, because they would belong to the job's
+   * session. The default is false.
+   */
   readonly ephemerals: boolean;
-  /** ACLs are read, written and compared. */
+  /** Whether ACLs are read, written and compared. */
   readonly acl: boolean;
   /** New znodes get `world:anyone:cdrwa` instead of their parent's ACL. It applies only if `acl` is false. */
   readonly openAcl?: boolean;
-  /** Nodes a second at most; null for no own limit. Can be set while it runs. */
+  /** The rate limit in znodes per second, or null for no limit. It can be changed while the job runs. */
   readonly nodesPerSecondMax: number | null;
 }
 
-/** What happened, or in a dry run would happen, to a node. */
+/** What a job did with a znode, or would do in a dry run. `leave` means that the znode was skipped. */
 export const ITEM_ACTIONS = ['create', 'change', 'remove', 'same', 'leave', 'fail'] as const;
 export type ItemAction = (typeof ITEM_ACTIONS)[number];
 
 /**
- * Why a node was left alone, or what is to be known of it.
- * ephemeral, system (/zookeeper), unreadable, vanished: left out by rule; exists: policy skip or stop; changed:
- * changed since the export or the preview; aclMasked: its ACL could not be read whole, so that none was written;
- * aclNotSet: the node stands, its ACL was refused; kindDiffers: a node cannot change its kind; hasChildren: gained
- * children; tooBig: over jute.maxbuffer of the target; notLogged... a code of the server (NoAuth, ...) for failures.
+ * Why a znode was skipped or failed, or a remark about it. For a failure, this is the server's error code, such as
+ * NoAuth. Other values include:
+ * - ephemeral, system, unreadable, vanished: the znode was skipped by rule.
+ * - exists: the policy is `skip` or `stop`.
+ * - changed: the znode changed since the export or the preview.
+ * - aclMasked: the ACL could not be read completely, so it was not written.
+ * - aclNotSet: the znode exists, but the server rejected its ACL.
+ * - kindDiffers: a znode's kind cannot be changed.
+ * - hasChildren: the znode gained children.
+ * - tooBig: the znode exceeds the target's jute.maxbuffer.
  */
 export type ItemReason = string;
 
 export interface JobItem {
-  /** Relative to the job's root. */
+  /** The path relative to the job's root. */
   readonly path: string;
   readonly action: ItemAction;
   readonly differences: readonly Difference[];
   readonly reason: ItemReason | null;
-  /** For people: the server's or the client's own words. */
+  /** A human-readable message from the server or the client. */
   readonly message: string | null;
   readonly kind: Kind;
   readonly dataLength: number;
@@ -133,129 +149,145 @@ export interface JobItem {
 export type JobCounts = Readonly<Record<ItemAction, number>>;
 
 /**
- * - running, pausing, paused; waiting: the ensemble is not reachable, tried again within bounds
- * - done: to its end, what failed is in the counts; stopped: ended before it, `failure` says why; it can be resumed
- *   when `resumable`; cancelled: by a person, resumable likewise
+ * The state of a job.
+ * - waiting: the ensemble is unreachable, and the job retries for a limited time.
+ * - done: the job ran to its end. Failures of individual znodes are in the counts.
+ * - stopped: the job ended early for the reason in `failure`.
+ * - cancelled: the user cancelled the job.
+ *
+ * A stopped or cancelled job can be resumed if `resumable` is true.
  */
 export type JobState = 'running' | 'paused' | 'waiting' | 'done' | 'stopped' | 'cancelled';
 
-/** Checking a file to its end, counting a target, going through nodes, verifying a move, deleting a move's source. */
+/**
+ * The phase of a job: validating a file (`checking`), processing znodes (`running`), verifying the copy of a move
+ * (`verifying`), or deleting the source of a move (`removing`).
+ */
 export type JobPhase = 'checking' | 'running' | 'verifying' | 'removing' | 'finished';
 
 export interface JobProgress {
   readonly state: JobState;
   readonly phase: JobPhase;
-  /** Nodes that are through, and how many there will be where that is known. */
+  /** The number of znodes processed so far. `nodesTotal` is the expected total, if known. */
   readonly nodes: number;
   readonly nodesTotal: number | null;
-  /** Of data. */
+  /** The total size of the processed znode data. */
   readonly bytes: number;
   readonly counts: JobCounts;
-  /** Left out, by reason; those are in `counts.leave`, too. */
+  /** The number of znodes skipped by rule, for each reason. They are also included in `counts.leave`. */
   readonly leftOut: Readonly<Record<string, number>>;
-  /** Of the last seconds. */
+  /** The rate over the last few seconds. */
   readonly nodesPerSecond: number;
   readonly remainingMs: number | null;
   readonly elapsedMs: number;
   readonly requests: number;
   readonly inFlight: number;
-  /** The running mean of the servers' answer time, ms; null before the first. */
+  /** The moving average of the servers' response time. Null before the first response. */
   readonly latencyMs: number | null;
   readonly sessionsLost: number;
-  /** The node that it is at. Relative. */
+  /** The relative path of the current znode. */
   readonly at: string | null;
 }
 
 /**
- * What is to be known although nothing failed.
- * - secrets: an export holds what looks like one
- * - sequence: a new parent will give out numbers that are not above those of the children which it was given
+ * Something that the user should know although nothing failed.
+ * - secrets: the export contains values that look like secrets.
+ * - sequence: a newly created parent will assign sequence numbers that are not higher than those of its copied
+ *   children.
  */
 export interface Caution {
   readonly kind: 'secrets' | 'sequence';
-  /** The first such node. Absolute. */
+  /** The absolute path of the first affected znode. */
   readonly path: string;
-  /** Of secrets: the next such nodes, at most four. */
+  /** For `secrets`, up to four more affected paths. */
   readonly others?: string[];
-  /** There are yet more. */
+  /** Set if there are more affected znodes than are listed. */
   readonly more?: true;
 }
 
-/** How a job ended. */
 export interface JobEnd {
   readonly state: 'done' | 'stopped' | 'cancelled';
   readonly failure: ZooError | null;
   readonly resumable: boolean;
   readonly progress: JobProgress;
-  /** Before and after, of the side that was read. */
+  /** The last zxid of the source before the job. `zxidAfter` is the last zxid after the job. */
   readonly zxidBefore: bigint | null;
   readonly zxidAfter: bigint | null;
-  /** Nodes that changed while they were read. */
+  /** The number of znodes that changed while they were being read. */
   readonly changed: number;
   readonly cautions?: readonly Caution[];
   readonly warnings?: readonly JobWarning[];
 }
 
-/** A node as it was, before a job overwrites or removes it. */
+/** The state of a znode before a job overwrote or deleted it, saved for undo. */
 export interface BeforeImage {
-  /** Absolute, without the chroot. */
+  /** The absolute path, without the chroot. */
   readonly path: string;
-  /** `create`: there was none. It is kept afterwards, with the new node's Stat and without data. */
+  /**
+   * `create` means that the znode did not exist. That image is saved after the write, with the new znode's Stat and no
+   * data.
+   */
   readonly action: 'delete' | 'setData' | 'setAcl' | 'create';
-  /** Not read, and null, where a job only sets ACLs. */
+  /** Null for a job that only sets ACLs, because such a job does not read data. */
   readonly data: Uint8Array | null;
-  /** Null: could not be read. */
+  /** Null if the ACL could not be read. */
   readonly acl: readonly Acl[] | null;
   readonly aclMasked: boolean;
   readonly kind: Kind;
   readonly ttlMs: bigint | null;
-  /** Its undo goes by the same czxid, and where `after` is not known by the version one above. */
+  /**
+   * Undo requires the znode to have the same czxid. If `after` is unknown, it also requires the version to be exactly
+   * one higher.
+   */
   readonly stat: Stat;
-  /** The print (prints.ts) of what is written in its place; null or left out: not known. */
+  /** The hash of the data or ACL that the job writes. Null or absent if it is unknown. */
   readonly after?: string | null;
-  /** The job had kept the node before, and found it changed by somebody else: only this image counts. */
+  /**
+   * Set if the job had already saved an image of this znode, and then found that another client had changed it. This
+   * image replaces the earlier one.
+   */
   readonly again?: true | undefined;
 }
 
-/** Where before-images go. They are durable when it resolves; only then is the node touched. */
+/** Stores before-images. `save` resolves when they are durable, and only then does the job modify the znode. */
 export interface BeforeSink {
   keep(images: readonly BeforeImage[]): Promise<void>;
-  /** What an image was kept for has certainly not taken place. */
+  /** Reports that the write for which an image was saved certainly did not happen. */
   withdraw?(path: string, action: BeforeImage['action']): void;
 }
 
 export interface JobDeps {
   readonly clock: Clock;
   readonly tools: TransferTools;
-  /** Resumption: opening line, checkpoints, items. Null: this job cannot be resumed after a crash. */
+  /** The log from which the job can be resumed. Null means that it cannot be resumed after a crash. */
   readonly log: AppendLog | null;
-  /** Null: nothing is kept for an undo. */
+  /** Receives before-images for undo. Null disables undo. */
   readonly before: BeforeSink | null;
   /**
-   * Told of items as they come, in batches; none for `same` unless it is a dry run or a comparison. A job that goes on
-   * where an interrupted one was first tells again what its log kept: what was left, failed or has a reason.
+   * Receives the per-znode results in batches. Unchanged znodes are reported only in a dry run or a comparison. A
+   * resumed job first repeats the results from its log: those that were skipped, failed or have a reason.
    */
   readonly onItems: (items: readonly JobItem[]) => void;
-  /** How long to wait for an ensemble that is not reachable, ms; PATIENCE_MS where it is not given. */
+  /** How long to wait for an unreachable ensemble. The default is DEFAULT_RECONNECT_TIMEOUT_MS. */
   readonly patienceMs?: number | undefined;
-  /** Told at most four times a second, and at every change of state. */
+  /** Called on every change of state, and otherwise at most four times per second. */
   readonly onProgress: (progress: JobProgress) => void;
 }
 
 export interface Job {
   readonly progress: JobProgress;
-  /** Runs it to an end; called once. Never rejects with weather, answers or refusals: they are in the end's `failure`. */
+  /**
+   * Runs the job; call it only once. Connection, server and usage errors do not reject the promise. They are returned
+   * in `failure`.
+   */
   run(): Promise<JobEnd>;
-  /** Takes no further node until `resume`; what is under way is finished. */
+  /** Starts no further znodes until `resume` is called. Requests in flight are completed. */
   pause(): void;
   resume(): void;
-  /** Finishes what is under way, leaves a known state. */
+  /** Stops the job after completing the requests in flight, so that the resulting state is known. */
   cancel(): void;
   setNodesPerSecondMax(limit: number | null): void;
 }
 
-/**
- * Makes a job, or one that goes on where the log of an interrupted one ends.
- * Implemented by job.ts: `createJob(work, options, deps)`.
- */
+/** Creates a job. If `deps.log` belongs to an interrupted job, the new job resumes it. */
 export type CreateJob = (work: Work, options: JobOptions, deps: JobDeps) => Job;

@@ -1,4 +1,7 @@
-/** Finds what a person should know of a job although nothing failed. The first node is named, of secrets the first five. */
+/**
+ * Collects the notices of a job: things that the user should know although nothing failed. A notice lists the first
+ * affected znode, or the first five for secrets.
+ */
 
 import { decodeUtf8 } from '../base/text.ts';
 import { holdsSecret } from '../values/secrets.ts';
@@ -6,28 +9,34 @@ import type { Caution } from './api.ts';
 import { absolutePath, isAtOrBelow, parentOf } from './order.ts';
 import type { NodeRecord } from './record.ts';
 
-/** Of each value, so that looking does not slow an export down. */
+/** Only the start of each value is scanned for secrets, so that the scan does not slow down an export. */
 const LOOKED_AT_BYTES = 4_096;
 const SECRETS_NAMED = 5;
-/** `%010d` (PrepRequestProcessor). Without the zero, seconds since 1970 would count too. */
+/**
+ * Matches the `%010d` suffix (PrepRequestProcessor). The leading zero is required so that Unix timestamps do not match.
+ */
 const SEQUENCE_NUMBER = /(?<!\d)0\d{9}$/;
 
 interface NewParent {
   readonly root: string;
   readonly path: string;
-  /** As many as were created below it: that is its next sequence number. */
+  /** The number of children created so far, which is also the parent's next sequence number. */
   children: number;
   highest: number;
 }
 
 export class Cautions {
-  /** One more than are named tells that there are more. */
+  /** Holds up to one path more than is listed, to detect that there are more. */
   readonly #secrets: string[] = [];
   #sequence: string | null = null;
-  /** Those on the way to the node that was created last. */
+  /** The newly created znodes on the path to the most recently created one. */
   readonly #parents: NewParent[] = [];
 
-  /** A node goes into a file. @param root what its path is relative to */
+  /**
+   * Records that a znode was exported.
+   *
+   * @param root The path to which the record's path is relative.
+   */
   exported(root: string, { path, data }: NodeRecord): void {
     if (data === null || this.#secrets.length > SECRETS_NAMED) return;
     const name = path === '' ? root : path.slice(path.lastIndexOf('/') + 1);
@@ -35,7 +44,7 @@ export class Cautions {
       this.#secrets.push(absolutePath(root, path));
   }
 
-  /** A node is created, or would be. Told in the order of the walk. */
+  /** Records that a znode was created, or would be in a dry run. Calls must be in traversal order. */
   created(root: string, path: string): void {
     this.#leave(path);
     const parent = this.#parents.at(-1);
@@ -46,7 +55,7 @@ export class Cautions {
     this.#parents.push({ root, path, children: 0, highest: -1 });
   }
 
-  /** All that were found, once the job is over. */
+  /** Returns all notices. Call it when the job has ended. */
   end(): Caution[] {
     this.#leave(null);
     const [path, ...others] = this.#secrets.slice(0, SECRETS_NAMED);
@@ -62,7 +71,11 @@ export class Cautions {
     return found;
   }
 
-  /** Judges the parents that get no more children. @param at null: all */
+  /**
+   * Checks and removes the parents that will get no more children.
+   *
+   * @param currentPath The path that the walk has reached, or null to close all parents.
+   */
   #leave(at: string | null): void {
     for (
       let last = this.#parents.at(-1);

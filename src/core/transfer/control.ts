@@ -1,6 +1,6 @@
 /**
- * A person's hand on a running job: pause, cancel, and how many nodes a second. A job asks before each step how many
- * nodes it may take. Must hold: what was granted is counted once, and nobody waits for what will not come.
+ * Lets the user pause, cancel and rate-limit a running job. Before each step, the job asks how many znodes it may
+ * process. Each permit is counted once, and every change of state wakes the waiting callers.
  */
 
 import type { CancelTimer, Clock } from '../base/clock.ts';
@@ -8,7 +8,7 @@ import type { CancelSignal } from '../base/signal.ts';
 import { CancelledError } from '../model/errors.ts';
 import { createCancel } from '../tasks/cancel.ts';
 
-/** Nodes are granted in portions of this much time, so that a low rate is even and a high one cheap, ms. */
+/** The token bucket holds this much time's worth of permits. That keeps a low rate smooth and a high rate cheap. */
 const PORTION_MS = 250;
 
 export class Control {
@@ -17,12 +17,12 @@ export class Control {
   readonly #cancel = createCancel();
   #paused = false;
   #perSecondMax: number | null;
-  /** Nodes that may be taken now; below zero when more were taken than there were. */
+  /** The number of znodes that may be processed now. It is negative if more were taken than were available. */
   #tokens = 0;
   #filledAtMs: number;
   #waiting: (() => void)[] = [];
 
-  /** @param onChange told when it was paused, resumed or cancelled */
+  /** @param onChange Called when the job is paused, resumed or cancelled. */
   constructor(clock: Clock, nodesPerSecondMax: number | null, onChange: () => void) {
     this.#clock = clock;
     this.#perSecondMax = positive(nodesPerSecondMax);
@@ -70,16 +70,16 @@ export class Control {
     this.#wake();
   }
 
-  /** Whether nodes are granted without waiting. */
+  /** Whether the job may proceed without waiting: it is not paused, cancelled or rate-limited. */
   get open(): boolean {
     return !this.#paused && !this.cancelled && this.#perSecondMax === null;
   }
 
   /**
-   * Waits until nodes may be taken.
+   * Waits until the job may process more znodes.
    *
-   * @returns how many, from 1 to `wanted`
-   * @throws CancelledError
+   * @returns The number of znodes allowed, from 1 to `wanted`.
+   * @throws CancelledError if the job is cancelled.
    */
   async grant(wanted: number): Promise<number> {
     for (;;) {

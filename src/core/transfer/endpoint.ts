@@ -1,6 +1,6 @@
 /**
- * An ensemble as one end of a transfer: a session that is replaced when it ends, and reads that are tried again
- * after bad weather. Must hold: a write is tried again only by those who can tell whether it took place.
+ * Represents an ensemble as the source or target of a transfer. It replaces an expired session, and retries reads after
+ * transient errors. It never retries writes, because only the caller can determine whether a write took effect.
  */
 
 import type { Clock } from '../base/clock.ts';
@@ -21,35 +21,38 @@ import {
 import { pause, throwIfCancelled, withTimeout } from '../tasks/cancel.ts';
 import { Pace, type RequestKind } from './pace.ts';
 
-/** What a host opens, and what it knows of it. */
+/** Opens and closes the sessions of a job, and describes the ensemble behind them. */
 export interface EndpointSource {
-  /** For people and files: the connect string, no credentials. */
+  /** The name for messages and export files: the connect string, without credentials. */
   readonly name: string;
-  /** Where the names of its servers count, if not on this machine: two clusters may each have a `zookeeper:2181`. */
+  /**
+   * Identifies the network in which the host names resolve, if it is not this machine's. Two Kubernetes clusters may
+   * each have a `zookeeper:2181`.
+   */
   readonly network?: string | undefined;
-  /** A session, at least on its way; called again when the one before has expired. */
+  /** Returns a session, which may still be connecting. It is called again after the previous session has expired. */
   open(): Promise<ZooKeeper>;
-  /** Ends a session that `open` gave; it does nothing for one that belongs to others. */
+  /** Closes a session that `open` returned. It does nothing if the session is shared with other code. */
   close(client: ZooKeeper): Promise<void>;
-  /** The servers' jute.maxbuffer, bytes. */
+  /** The servers' jute.maxbuffer, in bytes. */
   readonly requestBytesMax: number;
-  /** Read one znode per request, even if the servers support multiRead. */
+  /** Whether to read one znode per request, even if the servers support multiRead. */
   readonly singleReads?: boolean;
-  /** The identities that the session certainly has, world:anyone left out. */
+  /** The identities that the session certainly has, excluding world:anyone. */
   readonly identities: readonly Id[];
-  /** It is no ensemble, but a tree as it was at this time. */
+  /** Set if the source is not a live ensemble, but a tree rebuilt as of this time. */
   readonly asOfMs?: number;
 }
 
-/** How long a transfer waits for an ensemble before it gives up, ms. */
+/** How long a transfer waits for an unreachable ensemble before it gives up. */
 export const PATIENCE_MS = 60_000;
 const PAUSE_MS = 200;
-/** A read that ends the connection this often is itself the reason. */
+/** If a read loses the connection this many times, the read itself is probably the cause. */
 const TRIES_MAX = 8;
 
 export interface EndpointOptions {
   readonly patienceMs?: number | undefined;
-  /** Told when it begins, and ends, to wait for a connection. */
+  /** Called when the endpoint starts or stops waiting for a connection. */
   readonly onWaiting?: ((waiting: boolean) => void) | undefined;
 }
 
@@ -64,9 +67,9 @@ export class Endpoint {
   #connecting: Promise<ZooKeeper> | null = null;
   #capabilities: ServerCapabilities | null = null;
   #identities: Promise<SessionIdentities> | null = null;
-  /** Sessions that were lost on the way. */
+  /** The number of sessions that ended and had to be replaced. */
   sessionsLost = 0;
-  /** Requests that were sent. */
+  /** The number of requests sent. */
   requests = 0;
 
   constructor(source: EndpointSource, clock: Clock, signal: CancelSignal, options: EndpointOptions = {}) {
@@ -78,21 +81,23 @@ export class Endpoint {
     this.#onWaiting = options.onWaiting ?? (() => undefined);
   }
 
-  /** Longest request that every server takes, bytes. */
+  /** The maximum size of a request that every server accepts. */
   get requestBytesMax(): number {
     return this.source.requestBytesMax;
   }
 
-  /** The session, if requests are answered now. */
+  /** The session if it is currently connected, and null otherwise. */
   get ready(): ZooKeeper | null {
     const client = this.#client;
     return client !== null && (client.state === 'connected' || client.state === 'connectedReadOnly') ? client : null;
   }
 
   /**
-   * A connected session, and what is known of its servers.
+   * Returns a connected session. Errors from `open` are rethrown.
    *
-   * @throws AuthFailedError; UsageError Unreachable when none comes in time; CancelledError; what `open` refuses
+   * @throws UsageError Unreachable if no connection is made in time.
+   * @throws AuthFailedError if the credentials are rejected.
+   * @throws CancelledError if the job is cancelled.
    */
   async client(): Promise<ZooKeeper> {
     const client =
@@ -100,17 +105,17 @@ export class Endpoint {
     return client;
   }
 
-  /** What its server supports; known once `prepare` has resolved. */
+  /** The server's capabilities. They are reliable only after `prepare` has resolved. */
   get capabilities(): ServerCapabilities {
     return this.#capabilities ?? this.#client?.capabilities ?? deriveCapabilities({ product: 'zookeeper' });
   }
 
-  /** Whether multiRead may be sent; known once `prepare` has resolved. */
+  /** Whether multiRead may be used. It is false until `prepare` has resolved. */
   get multiRead(): boolean {
     return this.source.singleReads !== true && this.#capabilities?.features.multiRead === 'yes';
   }
 
-  /** Connects, and learns what the servers can. @throws as `client` */
+  /** Connects and detects the server's capabilities. Throws the same errors as `client`. */
   async prepare(): Promise<ZooKeeper> {
     const client = await this.client();
     this.#capabilities ??= this.source.singleReads === true ? client.capabilities : await client.identifyServer();
@@ -118,9 +123,8 @@ export class Endpoint {
   }
 
   /**
-   * Runs a request that may be repeated, until it is answered.
-   *
-   * @throws KeeperError, UsageError; AuthFailedError; UsageError Unreachable; CancelledError; after TRIES_MAX the weather
+   * Sends an idempotent request, and retries it after transient errors. After MAX_ATTEMPTS, the last transient error is
+   * thrown. All other errors of the request and of `client` are thrown immediately.
    */
   async read<T>(kind: RequestKind, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     for (let tries = 1; ; tries++) {
@@ -133,7 +137,7 @@ export class Endpoint {
     }
   }
 
-  /** Runs a request once. @throws what it throws, weather included; and as `client` */
+  /** Waits for a connection and sends a request without retrying. Transient errors are thrown like any other. */
   once<T>(kind: RequestKind, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     const client = this.ready;
     return client === null
@@ -142,9 +146,9 @@ export class Endpoint {
   }
 
   /**
-   * Sends a request at once or not at all, so that requests go in the order of the calls.
+   * Sends a request without waiting for a connection, so that requests are sent in call order.
    *
-   * @throws what it throws; ConnectionLostError, certainly not sent, where there is no connection
+   * @throws ConnectionLostError with `retrySafe` set if there is no connection.
    */
   now<T>(kind: RequestKind, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     const client = this.ready;
@@ -158,13 +162,13 @@ export class Endpoint {
   }
 
   /**
-   * The last transaction that this session can be sure of: what any client had written before is within it.
+   * Returns a zxid that covers every write that any client completed before this call.
    *
-   * @param path the server looks up nothing there
+   * @param path The path for `sync`. It does not need to exist.
    */
   async syncedZxid(path: string): Promise<bigint> {
     return this.read('write', async (client) => {
-      // A server without its quorum takes no sync: what it has is what there is to be had.
+      // A read-only server rejects `sync`, so its own last zxid is the best available.
       if (client.state === 'connectedReadOnly') {
         await isThere(client, path);
         return client.lastZxid;
@@ -173,7 +177,10 @@ export class Endpoint {
     });
   }
 
-  /** The session's identities, including those that only the server knows, such as its address. @throws as `read` */
+  /**
+   * Returns the session's identities, including those that only the server knows, such as its address. Throws the same
+   * errors as `read`.
+   */
   readIdentities(): Promise<SessionIdentities> {
     return (this.#identities ??= this.#queryIdentities());
   }
@@ -191,7 +198,7 @@ export class Endpoint {
     }
   }
 
-  /** The nodes at and below a path; null where the servers cannot count them. */
+  /** Returns the number of znodes in a subtree, including its root. Returns null if the server cannot count them. */
   async countAt(path: string): Promise<number | null> {
     if (this.capabilities.features.getAllChildrenNumber !== 'yes') return null;
     return this.read('bulk', (client) => client.getAllChildrenNumber(path)).then(
@@ -203,7 +210,7 @@ export class Endpoint {
     );
   }
 
-  /** Ends the session, if it has one. Never rejects. */
+  /** Closes the session, if there is one. Never rejects. */
   async close(): Promise<void> {
     const client = this.#client;
     this.#client = null;
@@ -227,7 +234,7 @@ export class Endpoint {
           if (error instanceof CancelledError && this.signal.aborted) throw error;
           if (error instanceof AuthFailedError || this.#client?.state === 'authFailed') throw error;
           if (!(error instanceof ZooError)) throw error;
-          // A host that refuses to open a session says why; a session that ended meanwhile is replaced.
+          // If the provider refused to open a session, report its error. If a session has merely ended, replace it.
           if (error.kind === 'usage' && this.#client === null) throw error;
           why = error.message;
           await pause(this.clock, PAUSE_MS, this.signal);
@@ -256,12 +263,14 @@ export class Endpoint {
   }
 }
 
-/** The connection or the session failed: it is not known what became of a request, unless the error says so. */
+/**
+ * Whether the connection or the session failed. The outcome of the request is unknown unless the error is `retrySafe`.
+ */
 export function isWeather(error: unknown): error is ZooError {
   return error instanceof ZooError && error.kind === 'weather';
 }
 
-/** Answers of a server that cannot serve just now: later the same request may succeed. */
+/** The error codes of a server that is temporarily unable to serve. The same request may succeed later. */
 const BUSY = new Set([
   'ThrottledOp',
   'OperationTimeout',
@@ -271,7 +280,7 @@ const BUSY = new Set([
   'UnknownSession',
 ]);
 
-/** Whether the same request may be answered later. */
+/** Whether the same request may succeed if it is retried later. */
 export function isPassing(error: unknown): boolean {
   return isWeather(error) || (error instanceof KeeperError && BUSY.has(error.code));
 }

@@ -1,6 +1,7 @@
 /**
- * What a job writes down so that it can go on after a crash: what it is, how far it is, what it is about to touch, and
- * what was left. Must hold: a checkpoint speaks of nothing that is not done; the log does not grow with the subtree.
+ * The log from which a job resumes after a crash. It records the job's identity, its progress, the writes that it is
+ * about to make, and the skipped znodes. A checkpoint covers only completed work, and the log does not grow with the
+ * size of the subtree.
  */
 
 import { UsageError } from '../model/errors.ts';
@@ -13,42 +14,45 @@ import { LOGGED_ITEMS_MAX, type ReportState } from './job-report.ts';
 import { matchesWrittenAcl } from './write/acl-rules.ts';
 
 const LOG_VERSION = 1;
-/** A log that grew by this much is written anew without what is past, bytes. */
+/** After growing by this much, the log is rewritten without its obsolete lines. */
 const COMPACT_BYTES = 4 * 1024 * 1024;
 
-/** What is still to be done to a node when everything below it is through. By its depth below the root. */
+/**
+ * An action on a znode that must wait until all its descendants are processed. `depth` is the znode's depth below the
+ * job's root.
+ */
 export interface Postponed {
   readonly depth: number;
   readonly act: 'remove' | 'setAcl';
-  /** Of the data for a removal, of the ACL for the rest. */
+  /** The version that the action requires: the data version for a removal, and the ACL version otherwise. */
   readonly version: number;
   readonly aversion: number;
-  /** Empty: the job made it. */
+  /** The znode's czxid in hex. Empty if the job created the znode. */
   readonly czxid: string;
-  /** As model/acl.ts has it; for setAcl. */
+  /** The ACL to set, for `setAcl`. */
   readonly acl: NodeRecord['acl'];
-  /** The node is counted already. */
+  /** Whether the znode has already been counted in the report. */
   readonly second: boolean;
-  /** Something below it was left: it cannot be removed. */
+  /** Whether a descendant was skipped, so that the znode cannot be removed. */
   readonly blocked: boolean;
 }
 
 export interface Checkpoint extends ReportState {
   readonly phase: JobPhase;
-  /** Every node up to this one, in the one order, is through; null: none. */
+  /** Every znode up to this one in traversal order is complete. Null if none is. */
   readonly at: string | null;
   readonly nodes: number;
   readonly bytes: number;
   readonly zxidBefore: string | null;
   readonly postponed: readonly Postponed[];
-  /** Of an export: what is whole up to `at`. */
+  /** For an export, the length of the file content that is complete up to `at`. */
   readonly fileBytes: number | null;
 }
 
-/** A node that the job was about to change: what it was then. */
+/** Records that the job is about to change a znode, together with the znode's versions at that time. */
 export interface Touch {
   readonly path: string;
-  /** Null: the job created it. */
+  /** Null if the job creates the znode. */
   readonly czxid: string | null;
   readonly version: number;
   readonly aversion: number;
@@ -56,9 +60,9 @@ export interface Touch {
   readonly interim?: true;
 }
 
-/** What an interrupted job left. */
+/** The state that an interrupted job left in its log. */
 export interface Resumption {
-  /** Whether there was an interrupted job at all. */
+  /** Whether the log belongs to an interrupted job. False for a new log. */
   readonly begun: boolean;
   readonly checkpoint: Checkpoint | null;
   readonly items: readonly JobItem[];
@@ -82,8 +86,8 @@ export class JobLog {
   #failure: { readonly error: unknown } | null = null;
 
   /**
-   * @param log null: nothing is written down
-   * @param work what the job is, the same text for the same work
+   * @param log Null disables logging.
+   * @param work The job's fingerprint, which is equal for identical jobs.
    */
   constructor(log: AppendLog | null, work: string) {
     this.#log = log;
@@ -95,9 +99,9 @@ export class JobLog {
   }
 
   /**
-   * Reads what is there, and begins where nothing is.
+   * Reads an existing log, or starts a new one.
    *
-   * @throws UsageError LogMismatch when it is the log of another work; FileFailed
+   * @throws UsageError LogMismatch if the log belongs to another job, or FileFailed if it cannot be read.
    */
   async open(): Promise<Resumption> {
     const log = this.#log;
@@ -120,8 +124,8 @@ export class JobLog {
   }
 
   /**
-   * Whether the job itself had begun to change a node, and nobody else has since. A step that it has taken led to what
-   * is wanted; one that led elsewhere is somebody else's.
+   * Whether the job itself had begun to change a znode, and no other client has changed it since. A change by the job
+   * leads to the desired state, so any other change must come from another client.
    */
   isOurs(path: string, now: NodeRecord, want: NodeRecord): boolean {
     const touch = this.#touches.get(path);
@@ -139,7 +143,11 @@ export class JobLog {
     return matchesWrittenAcl(now, want.acl) || (touch.interim === true && matchesWrittenAcl(start, want.acl));
   }
 
-  /** Writes down what will be touched; durable when it resolves. @throws UsageError FileFailed */
+  /**
+   * Records the writes that the job is about to make. They are durable when the promise resolves.
+   *
+   * @throws UsageError FileFailed if the log cannot be written.
+   */
   async touch(touches: readonly Touch[]): Promise<void> {
     if (this.#log === null || touches.length === 0) return;
     for (const touch of touches) this.#touches.set(touch.path, touch);
@@ -147,9 +155,9 @@ export class JobLog {
   }
 
   /**
-   * Writes down how far the job is, soon; of several that come while one is written only the last is.
+   * Schedules a checkpoint. If several are scheduled during one write, only the last is written.
    *
-   * @param items what is to be remembered of the nodes up to it, since the last checkpoint
+   * @param items The results to log for the znodes since the previous checkpoint.
    */
   checkpoint(checkpoint: Checkpoint, items: readonly JobItem[]): void {
     if (this.#log === null) return;
@@ -158,13 +166,17 @@ export class JobLog {
     if (waiting === null) this.#enqueue(() => this.#writeNext()).catch(() => undefined);
   }
 
-  /** Waits until everything is written. @throws UsageError FileFailed, once */
+  /**
+   * Waits until all pending lines are written.
+   *
+   * @throws UsageError FileFailed if a write has failed.
+   */
   async flush(): Promise<void> {
     await this.#busy;
     this.throwFailure();
   }
 
-  /** @throws what a checkpoint failed with */
+  /** Rethrows the error of a failed background write, if there was one. */
   throwFailure(): void {
     if (this.#failure !== null) throw this.#failure.error;
   }
@@ -180,7 +192,10 @@ export class JobLog {
       throw new UsageError('LogMismatch', 'the interrupted job was another: it cannot be gone on with by this one');
   }
 
-  /** What lies behind the checkpoint is all that touches are asked for. */
+  /**
+   * Makes a checkpoint current and drops the write intents that it covers. Only intents after the checkpoint are needed
+   * to resume.
+   */
   #settle(checkpoint: Checkpoint, items: readonly JobItem[]): void {
     this.#checkpoint = checkpoint;
     for (const item of items) if (this.#items.length < LOGGED_ITEMS_MAX) this.#items.push(item);
@@ -206,7 +221,7 @@ export class JobLog {
     return this.#enqueue(() => this.#write(lines));
   }
 
-  /** One after the other: the order of lines is what a resumption goes by. */
+  /** Runs writes one at a time, because resuming depends on the order of the lines. */
   #enqueue(write: () => Promise<void>): Promise<void> {
     const done = this.#busy.then(write);
     this.#busy = done.catch((error: unknown) => {
@@ -235,12 +250,12 @@ function parseLine(text: string): Line {
     const value: unknown = JSON.parse(text);
     if (typeof value === 'object' && value !== null) return value as Line;
   } catch {
-    // Said below.
+    // The error is thrown below.
   }
   throw new UsageError('LogMismatch', 'the log of the interrupted job cannot be read');
 }
 
-/** What a node was when it was about to be changed. */
+/** Captures the versions of a znode just before the job changes it. */
 export function touchOf(path: string, now: NodeRecord | null): Touch {
   const stat = now?.stat ?? null;
   return stat === null
@@ -248,7 +263,6 @@ export function touchOf(path: string, now: NodeRecord | null): Touch {
     : { path, czxid: formatId(stat.czxid), version: stat.version, aversion: stat.aversion };
 }
 
-/** A zxid of a checkpoint. */
 export function zxidOf(text: string | null): bigint | null {
   return text === null ? null : parseId(text);
 }

@@ -1,18 +1,21 @@
-/** What a job did, node by node: counted, told in batches, and, where something was left or failed, kept for its log. */
+/**
+ * Counts the result of each znode in a job, and emits the results in batches. Results that were skipped, failed or have
+ * a reason are also saved for the job's log.
+ */
 
 import { WARNING_KINDS, type JobWarning, type WarningKind } from '../model/job-warnings.ts';
 import { ITEM_ACTIONS, type ItemAction, type JobCounts, type JobItem } from './api.ts';
 
 const TOLD_AT_ONCE = 200;
 const MAX_WARNING_PATHS = 3;
-/** Items of interest that a log holds; beyond them there are only counts. */
+/** The maximum number of per-znode results in a job's log. Further results are only counted. */
 export const LOGGED_ITEMS_MAX = 10_000;
 
 export interface ReportState {
   readonly counts: JobCounts;
   readonly leftOut: Readonly<Record<string, number>>;
   readonly changed: number;
-  /** Absent in the logs of earlier releases. */
+  /** Absent in logs from earlier releases. */
   readonly warnings?: readonly JobWarning[];
 }
 
@@ -24,7 +27,7 @@ export class Report {
   #toLog: JobItem[] = [];
   #logged = 0;
   #warnings = new Map<WarningKind, JobWarning>();
-  /** Nodes that changed while they were read. */
+  /** The number of znodes that changed while they were being read. */
   changed = 0;
 
   constructor(onItems: (items: readonly JobItem[]) => void) {
@@ -35,12 +38,16 @@ export class Report {
     return { ...this.#counts };
   }
 
-  /** Nodes that were left out by rule, by reason. */
+  /** The number of znodes skipped by rule, for each reason. */
   get leftOut(): Readonly<Record<string, number>> {
     return { ...this.#leftOut };
   }
 
-  /** Counts a node, and tells of it. @param leftOut whether a rule left it out, and not its own state */
+  /**
+   * Counts a znode and queues its result for `onItems`.
+   *
+   * @param leftOut Whether a general rule skipped the znode, as opposed to its own state.
+   */
   add(item: JobItem, leftOut = false): void {
     this.count(item.action, leftOut ? item.reason : null);
     this.#told.push(item);
@@ -52,13 +59,17 @@ export class Report {
     }
   }
 
-  /** Counts a node of which nothing is told. */
+  /** Counts a znode without emitting a result. */
   count(action: ItemAction, leftOut: string | null = null): void {
     this.#counts[action]++;
     if (leftOut !== null) this.#leftOut[leftOut] = (this.#leftOut[leftOut] ?? 0) + 1;
   }
 
-  /** Counts a znode towards a warning. @param path absolute */
+  /**
+   * Counts a znode towards a warning.
+   *
+   * @param path The znode's absolute path.
+   */
   warn(kind: WarningKind, path: string): void {
     const { count, paths } = this.#warnings.get(kind) ?? { count: 0, paths: [] };
     this.#warnings.set(kind, { kind, count: count + 1, paths: count < MAX_WARNING_PATHS ? [...paths, path] : paths });
@@ -68,12 +79,11 @@ export class Report {
     return WARNING_KINDS.flatMap((kind) => this.#warnings.get(kind) ?? []);
   }
 
-  /** No node at all. */
   get none(): JobCounts {
     return zeroCounts();
   }
 
-  /** Tells what was gathered. */
+  /** Emits the queued results. */
   flush(): void {
     if (this.#told.length === 0) return;
     const items = this.#told;
@@ -81,7 +91,7 @@ export class Report {
     this.#onItems(items);
   }
 
-  /** What is to be logged since the last call. */
+  /** Returns the results that should be logged and were added since the last call. */
   takeLogged(): JobItem[] {
     const items = this.#toLog;
     this.#toLog = [];
@@ -92,7 +102,7 @@ export class Report {
     return { counts: this.counts, leftOut: this.leftOut, changed: this.changed, warnings: this.warnings };
   }
 
-  /** Goes on where an interrupted job was; its items are told again. */
+  /** Restores the state of an interrupted job, and emits its logged results again. */
   restore(state: ReportState, items: readonly JobItem[]): void {
     this.#counts = { ...zeroCounts(), ...state.counts };
     this.#leftOut = { ...state.leftOut };

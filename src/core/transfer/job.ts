@@ -1,4 +1,4 @@
-/** The engine's entry: a work becomes a job, which runs once. */
+/** The entry point of the job engine, which turns a job specification into a job that runs once. */
 
 import { ZooError } from '../model/errors.ts';
 import type { CreateJob, Job, JobEnd, JobProgress, Side, Work } from './api.ts';
@@ -11,7 +11,7 @@ import { runMove } from './jobs/move.ts';
 import { runWrite } from './jobs/write.ts';
 import type { Checkpoint } from './job-log.ts';
 
-/** Makes a job; it connects to nothing before `run`. */
+/** Creates a job. It does not connect to anything until `run` is called. */
 export const createJob: CreateJob = (work, options, deps) => {
   const keeps = !options.dryRun && work.kind !== 'compare';
   const run = new JobRun(fingerprint(work, options.acl, options.ephemerals), options, deps, keeps);
@@ -88,7 +88,7 @@ class EngineJob implements Job {
   }
 }
 
-/** Refusals that a second try meets again. */
+/** These errors would occur again on a second attempt, so the job cannot be resumed. */
 const FINAL = new Set([
   'SystemPath',
   'RootRefused',
@@ -117,7 +117,7 @@ function runWork(run: JobRun, work: Work, from: Checkpoint | null): Promise<void
   }
 }
 
-/** The same text for the same work: a log is gone on with by no other. */
+/** Returns a text that is equal for identical jobs. It prevents a job from resuming another job's log. */
 function fingerprint(work: Work, acl: boolean, ephemerals: boolean): string {
   const options = { acl, ephemerals };
   switch (work.kind) {

@@ -1,8 +1,8 @@
-/** How far a job is: nodes and bytes, how fast of late, how long still. */
+/** Tracks a job's progress: znodes and bytes processed, the recent rate, and the estimated remaining time. */
 
 import type { Clock } from '../base/clock.ts';
 
-/** The rate is that of this much time, ms. */
+/** The rate is averaged over this period. */
 const RATE_MS = 5_000;
 const SAMPLE_MS = 250;
 
@@ -15,11 +15,11 @@ export class Meter {
   readonly #clock: Clock;
   readonly #startMs: number;
   #samples: Sample[] = [];
-  /** Nodes that are through in this phase. */
+  /** The number of znodes processed in the current phase. */
   nodes = 0;
   nodesTotal: number | null = null;
   bytes = 0;
-  /** The node that it is at. */
+  /** The relative path of the current znode. */
   at: string | null = null;
 
   constructor(clock: Clock) {
@@ -32,14 +32,14 @@ export class Meter {
     return this.#clock.monotonicMs() - this.#startMs;
   }
 
-  /** Counting begins anew: another phase goes through the nodes again. */
+  /** Resets the count, because each phase goes through the znodes again. */
   begin(nodesTotal: number | null, nodes = 0): void {
     this.nodes = nodes;
     this.nodesTotal = nodesTotal;
     this.#samples = [{ atMs: this.#clock.monotonicMs(), nodes }];
   }
 
-  /** A node is through. */
+  /** Counts one processed znode. */
   count(path: string, dataLength: number): void {
     this.nodes++;
     this.bytes += dataLength;
@@ -47,7 +47,7 @@ export class Meter {
     if ((this.nodes & 63) === 0) this.#sample();
   }
 
-  /** Of the last seconds. */
+  /** The rate over the last few seconds. */
   get nodesPerSecond(): number {
     this.#sample();
     const first = this.#samples[0] as Sample;
@@ -55,7 +55,7 @@ export class Meter {
     return tookMs <= 0 ? 0 : ((this.nodes - first.nodes) * 1000) / tookMs;
   }
 
-  /** Null where the end, or the speed, is not known. */
+  /** The estimated remaining time. Null if the total or the rate is unknown. */
   get remainingMs(): number | null {
     if (this.nodesTotal === null) return null;
     const left = Math.max(0, this.nodesTotal - this.nodes);

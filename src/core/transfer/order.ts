@@ -1,24 +1,24 @@
 /**
- * The order in which every walk, file and comparison goes: a node before what is below it, siblings by the bytes of
- * their names. Names hold no surrogates (PathUtils.validatePath), so that comparing code units is comparing bytes.
+ * Defines relative paths and the traversal order that every walk, file and comparison uses: a znode before its
+ * descendants, and siblings sorted by the UTF-8 bytes of their names. Names contain no surrogates
+ * (PathUtils.validatePath), so comparing code units gives the same order.
  */
 
-/** Names from the root of a transfer to a node; none for the root itself. */
+/** The znode names from the root of a transfer down to a znode. Empty for the root itself. */
 export type Names = readonly string[];
 
-/** The names of a relative path. */
 export function namesOf(relative: string): Names {
   return relative === '' ? [] : relative.split('/');
 }
 
-/** Below zero when a comes first, zero when they are the same node. Relative paths. */
+/** Compares two relative paths. The result is negative if `a` comes first, and zero if they are equal. */
 export function compareRelative(a: string, b: string): number {
   const shorter = Math.min(a.length, b.length);
   for (let i = 0; i < shorter; i++) {
     const x = a.charCodeAt(i);
     const y = b.charCodeAt(i);
     if (x === y) continue;
-    // The end of a name comes before every character of a longer one.
+    // The slash sorts before every other character, so that a znode's descendants come before its next sibling.
     if (x === SLASH) return -1;
     if (y === SLASH) return 1;
     return x - y;
@@ -28,25 +28,24 @@ export function compareRelative(a: string, b: string): number {
 
 const SLASH = 0x2f;
 
-/** Whether `relative` is `ancestor` or below it. */
+/** Whether `relative` is `ancestor` or one of its descendants. */
 export function isAtOrBelow(relative: string, ancestor: string): boolean {
   return ancestor === '' || relative === ancestor || relative.startsWith(`${ancestor}/`);
 }
 
-/** The parent of a relative path; null for the root. */
+/** Returns the parent of a relative path, or null for the root. */
 export function parentOf(relative: string): string | null {
   if (relative === '') return null;
   const slash = relative.lastIndexOf('/');
   return slash < 0 ? '' : relative.slice(0, slash);
 }
 
-/** The absolute path of a relative one. */
 export function absolutePath(root: string, relative: string): string {
   if (relative === '') return root;
   return root === '/' ? `/${relative}` : `${root}/${relative}`;
 }
 
-/** The relative path of an absolute one that lies at or below the root. */
+/** Returns `path` relative to `root`. The path must be in the root's subtree. */
 export function relativePath(root: string, path: string): string {
   if (path === root) return '';
   return path.slice(root === '/' ? 1 : root.length + 1);

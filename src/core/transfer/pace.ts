@@ -1,32 +1,32 @@
 /**
- * How much may be under way at once. The window grows while the server answers as quickly as it can, and shrinks when
- * requests pile up in front of it: what is under way, times the share of its time that a request waits, is the queue
- * that we make, and others wait in it, too (the rule of TCP Vegas).
+ * Limits the number of requests in flight with the TCP Vegas algorithm. The window grows while the server responds at
+ * its best latency, and shrinks when requests start to queue. The queue is estimated as the requests in flight times
+ * the fraction of the latency spent waiting. Keeping it short protects other clients, which wait in the same queue.
  */
 
 import type { Clock } from '../base/clock.ts';
 
-/** Requests of one kind take alike long. */
+/** Groups requests that have similar latency. */
 export type RequestKind = 'read' | 'bulk' | 'write';
 
 const WINDOW_MIN = 4;
 const WINDOW_START = 32;
 export const WINDOW_MAX = 128;
-/** Requests of ours that may wait in front of the server. */
+/** The window grows while the estimated server queue is below QUEUE_LOW, and shrinks when it is above QUEUE_HIGH. */
 const QUEUE_LOW = 24;
 const QUEUE_HIGH = 96;
-/** How long a best time counts, ms: servers and routes change. */
+/** How long a minimum latency stays valid. It must expire, because servers and network routes change. */
 const BEST_LIFE_MS = 10_000;
-/** The weight of a new time in the running one. */
+/** The weight of a new sample in the moving average. */
 const WEIGHT = 0.05;
-/** A clock tick and a garbage collection are no queue. */
+/** Allows for clock resolution and garbage collection, which should not count as queueing. */
 const NOISE_MS = 1;
-/** At most this often is the window changed downwards, ms. */
+/** The minimum time between two reductions of the window. */
 const SHRINK_EVERY_MS = 100;
 
 interface Times {
   bestMs: number;
-  /** The best of the time before, so that one life's end does not forget everything. */
+  /** The minimum latency of the previous period, so that a new period does not start without a baseline. */
   formerBestMs: number;
   bestSinceMs: number;
   usualMs: number;
@@ -45,7 +45,7 @@ export class Pace {
     this.#clock = clock;
   }
 
-  /** Requests that may be under way now. */
+  /** The number of requests that may currently be in flight. */
   get window(): number {
     return Math.max(1, Math.floor(Math.min(this.#window, this.#windowMax)));
   }
@@ -54,17 +54,17 @@ export class Pace {
     return this.#inFlight;
   }
 
-  /** Whether one more may go. */
+  /** Whether another request may be sent. */
   get hasRoom(): boolean {
     return this.#inFlight < this.window;
   }
 
-  /** Never more than this many, whatever the server bears; null for no own limit. */
+  /** Caps the window, however fast the server is. Null restores the default maximum. */
   limit(requestsMax: number | null): void {
     this.#windowMax = Math.max(1, Math.min(requestsMax ?? WINDOW_MAX, WINDOW_MAX));
   }
 
-  /** Runs a request at once; whoever calls has looked at `hasRoom`, or must not wait. */
+  /** Runs a request immediately. The caller must check `hasRoom` first, unless the request cannot wait. */
   async run<T>(kind: RequestKind, request: () => Promise<T>): Promise<T> {
     const startMs = this.started();
     try {
@@ -77,25 +77,33 @@ export class Pace {
     }
   }
 
-  /** A request is on its way. @returns when it began, for `ended` */
+  /**
+   * Records that a request was sent.
+   *
+   * @returns The start time to pass to `endRequest`.
+   */
   started(): number {
     this.#inFlight++;
     return this.#clock.monotonicMs();
   }
 
-  /** It is answered, or lost. @param kind null: how long it took says nothing */
+  /**
+   * Records that a request was answered or lost.
+   *
+   * @param kind Null if the request's latency should be ignored.
+   */
   ended(kind: RequestKind | null, startMs: number): void {
     this.#inFlight--;
     if (kind !== null) this.#learn(kind, startMs);
     if (this.#waiting.length > 0) this.#wake();
   }
 
-  /** The running mean of the answer times of small requests, ms; null before the first. */
+  /** The moving average latency of small requests. Null before the first response. */
   get latencyMs(): number | null {
     return (this.#times.read ?? this.#times.write)?.usualMs ?? null;
   }
 
-  /** Resolves when one more may go; whoever waits looks again before it sends. */
+  /** Resolves when the window has room. The caller must check `hasRoom` again before it sends. */
   async room(): Promise<void> {
     while (!this.hasRoom) await new Promise<void>((resolve) => this.#waiting.push(resolve));
   }
@@ -117,7 +125,7 @@ export class Pace {
     }
     times.bestMs = Math.min(times.bestMs, tookMs);
     times.usualMs += (tookMs - times.usualMs) * WEIGHT;
-    // How long a bulk request takes lies in its size, not in a queue.
+    // The latency of a bulk request depends on its size, so it does not indicate queueing.
     if (kind !== 'bulk') this.#adjust(times, nowMs);
   }
 

@@ -1,76 +1,109 @@
-/** What transfers need of the world beside sockets and clocks: files that are streams, journals that survive, checksums. */
+/**
+ * Defines what transfers need from the platform besides sockets and clocks: file streams, durable logs and checksums.
+ */
 
-/** A running SHA-256. */
+/** An incremental SHA-256 hash. */
 export interface Sha256 {
   update(bytes: Uint8Array): void;
-  /** 64 lower-case hex digits. Nothing may be added afterwards. */
+  /** Returns the hash as 64 lowercase hex digits. `update` must not be called afterwards. */
   hex(): string;
 }
 
-/** Base64 (RFC 4648, with padding), as fast as the platform does it. */
+/** The platform's native Base64 implementation (RFC 4648, with padding). */
 export interface Base64 {
   encode(bytes: Uint8Array): string;
-  /** @returns null when it is not base64 through and through */
+  /** @returns Null if any part of the text is not valid base64. */
   decode(text: string): Uint8Array | null;
 }
 
-/** The platform's routines that every transfer uses. */
+/** The platform functions that every transfer uses. */
 export interface TransferTools {
   readonly sha256: () => Sha256;
   readonly base64: Base64;
-  /** Lets everything else that waits for this thread have its turn. */
+  /** Lets other tasks on this thread run. */
   readonly breathe: () => Promise<void>;
 }
 
-/** How an export is packed. */
 export type ExportCompression = 'none' | 'gzip' | 'zstd';
 
-/** An export that can be read; compression is taken off on the way. */
+/** A readable export. It is decompressed while it is read. */
 export interface ExportInput {
-  /** As a person would name it. */
+  /** The name to show in messages. */
   readonly name: string;
-  /** Somebody changed it on purpose: its counts, its checksum and its trailer need not fit. */
+  /** Whether the user confirmed that the file was edited on purpose. Its counts and checksum are then not verified. */
   readonly edited?: boolean;
   /**
-   * Its bytes to the last; every call begins anew.
+   * Streams the file to its end. Each call starts a new stream.
    *
-   * @param from where to begin, in bytes before compression; what stands before is not read where the file allows it
-   * @throws UsageError FileFailed (it cannot be read), BadExport (its compression is broken)
+   * @param from The start offset in the uncompressed content. Earlier bytes are not read if the file allows seeking.
+   * @throws UsageError FileFailed if the file cannot be read, or BadExport if decompression fails.
    */
   chunks(from?: number): AsyncIterable<Uint8Array>;
 }
 
-/** An export that is being written, under another name until it is whole. */
+/** An export that is being written. It has a temporary name until it is complete. */
 export interface ExportOutput {
   readonly name: string;
   /** The destination may convert the encoding, so JSON is written with escapes for everything but ASCII. */
   readonly prefersAscii?: boolean | undefined;
   /**
-   * What an earlier run left of it, whole lines or parts of them; empty when there is nothing or nothing of use.
-   * Read before the first write.
+   * Streams the output of an interrupted run, which may end in a partial line. The stream is empty if there is no
+   * usable output. Call this before the first write.
    */
   kept(): AsyncIterable<Uint8Array>;
-  /** Goes on behind the first `bytes` bytes of what is kept, before compression; 0 begins anew. @throws UsageError FileFailed */
+  /**
+   * Starts writing after the first `bytes` uncompressed bytes of the earlier output. 0 starts from scratch.
+   *
+   * @throws UsageError FileFailed if the file cannot be written.
+   */
   begin(bytes: number): Promise<void>;
-  /** Whole lines, whose memory is not used again. Resolves when more may be written. @throws UsageError FileFailed (the disk is full, ...) */
+  /**
+   * Writes complete lines, and resolves when more may be written. The caller must not reuse the buffer.
+   *
+   * @throws UsageError FileFailed, for example if the disk is full.
+   */
   write(lines: Uint8Array): Promise<void>;
-  /** Makes what was written last beyond a crash. @throws UsageError FileFailed */
+  /**
+   * Makes everything written so far survive a crash.
+   *
+   * @throws UsageError FileFailed if the file cannot be written.
+   */
   checkpoint(): Promise<void>;
-  /** Makes it durable and gives it its name. @throws UsageError FileFailed */
+  /**
+   * Makes the file durable and gives it its final name.
+   *
+   * @throws UsageError FileFailed if the file cannot be written.
+   */
   finish(): Promise<void>;
-  /** Closes it as it is, so that it can be gone on with; what was refused at its beginning leaves nothing. Never rejects. */
+  /**
+   * Closes the file so that the export can be resumed later. An export that failed at its start leaves no file. Never
+   * rejects.
+   */
   close(): Promise<void>;
 }
 
-/** Lines that are only ever added. */
+/** A durable log of text lines. */
 export interface AppendLog {
-  /** Everything so far, without a last line that was cut off. @throws UsageError FileFailed */
+  /**
+   * Streams all lines, except a final line that is incomplete.
+   *
+   * @throws UsageError FileFailed if the log cannot be read.
+   */
   read(): AsyncIterable<string>;
-  /** Adds lines, durable when it resolves. @param lines each without its end @throws UsageError FileFailed */
+  /**
+   * Appends lines, which are durable when the promise resolves.
+   *
+   * @param lines The lines, without line breaks.
+   * @throws UsageError FileFailed if the log cannot be written.
+   */
   append(lines: readonly string[]): Promise<void>;
-  /** Puts these lines in the place of all others, as one step. @throws UsageError FileFailed */
+  /**
+   * Atomically replaces the whole log with these lines.
+   *
+   * @throws UsageError FileFailed if the log cannot be written.
+   */
   replace(lines: readonly string[]): Promise<void>;
-  /** Bytes so far. */
+  /** Returns the size of the log in bytes. */
   size(): Promise<number>;
   close(): Promise<void>;
 }

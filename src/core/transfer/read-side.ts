@@ -1,4 +1,4 @@
-/** What a side of a job has, as a stream of nodes. */
+/** Reads the source or target of a job as a stream of znodes. */
 
 import { CancelledError, UsageError } from '../model/errors.ts';
 import type { Choice, FileSide, LiveSide, Side } from './api.ts';
@@ -8,7 +8,7 @@ import { withRoot, type JobRun } from './run.ts';
 import { isLeft, type RecordSource, type SourceEntry } from './source.ts';
 import { LiveWalk } from './walk/live-walk.ts';
 
-/** A side that is ready to be read, and how many nodes it has where that is known. */
+/** A subtree that is ready to be read. `nodesTotal` is null if its size is unknown. */
 export interface OpenSide {
   readonly source: RecordSource;
   readonly nodesTotal: number | null;
@@ -18,15 +18,19 @@ export interface ReadOptions {
   readonly data: boolean;
   readonly acl: boolean;
   readonly ephemerals: boolean;
-  /** The root must be there, and be readable, or not even that (`unread`). */
+  /** If true, the root must exist and be readable. If `unread`, it only has to exist. */
   readonly needsRoot: boolean | 'unread';
-  /** What changed behind this transaction is marked; the last one there is where it is not given. */
+  /** Znodes modified after this zxid are marked as changed. The default is the current last zxid. */
   readonly since?: bigint | null;
-  /** As in WalkOptions; a file is read as a whole. */
+  /** See LiveWalkOptions.within. It is ignored for a file, which is always read completely. */
   readonly within?: ((relative: string) => boolean) | null;
 }
 
-/** Opens a side: connects it, or checks the file to its end. @throws UsageError BadExport, FileFailed, NotInFile; as Endpoint.prepare */
+/**
+ * Connects to a live subtree, or validates a whole file. Also throws the errors of `TransferEndpoint.prepare`.
+ *
+ * @throws UsageError BadExport, FileFailed or NotInFile.
+ */
 export function openSide(run: JobRun, side: Side, options: ReadOptions): Promise<OpenSide> {
   return side.kind === 'live' ? openLive(run, side, options) : openFile(run, side);
 }
@@ -69,7 +73,10 @@ async function openFile(run: JobRun, side: FileSide): Promise<OpenSide> {
   return { source, nodesTotal: side.below === '' ? checked.nodes : null };
 }
 
-/** The part of a file that is meant, from behind a node on. */
+/**
+ * Yields the entries of the subtree `below`, with paths relative to it. If `after` is given, the stream starts after
+ * that path.
+ */
 export async function* partOf(
   batches: AsyncIterable<readonly SourceEntry[]>,
   below: string,
@@ -89,7 +96,7 @@ export async function* partOf(
   if (!found) throw new UsageError('NotInFile', `${below}: the file has no such node`);
 }
 
-/** Only the chosen nodes of a stream. */
+/** Filters a stream to the selected znodes. A null selection keeps everything. */
 export async function* onlyChosen(
   batches: AsyncIterable<readonly SourceEntry[]>,
   chosen: readonly Choice[] | null,
@@ -102,14 +109,14 @@ export async function* onlyChosen(
   const leads = leadsTo(chosen);
   const implied = new Set(chosen.filter(({ ifMissing }) => ifMissing).map(({ path }) => path));
   for await (const batch of batches) {
-    // What cannot be read stands for the chosen nodes below it: they are not taken for missing.
+    // Keep a skipped ancestor of selected znodes, so that those znodes are not mistaken for missing ones.
     const out = batch.filter((entry) => isChosen(entry.path) || (isLeft(entry) && leads?.(entry.path) === true));
     if (out.length > 0)
       yield out.map((entry) => (implied.has(entry.path) && !isLeft(entry) ? { ...entry, implied: true } : entry));
   }
 }
 
-/** Whether a node is chosen, or something below it is. */
+/** Returns a predicate that accepts the selected znodes and their ancestors. Returns null if everything is selected. */
 export function leadsTo(chosen: readonly Choice[] | null): ((path: string) => boolean) | null {
   if (chosen === null) return null;
   const above = new Set<string>();
@@ -119,7 +126,7 @@ export function leadsTo(chosen: readonly Choice[] | null): ((path: string) => bo
   return (path) => above.has(path) || isChosen(path);
 }
 
-/** Whether a node is chosen: itself, or with something above it. */
+/** Returns a predicate that accepts a znode if it is selected directly or as part of a selected subtree. */
 function chooser(chosen: readonly Choice[]): (path: string) => boolean {
   const single = new Set(chosen.map(({ path }) => path));
   const whole = new Set(chosen.filter(({ below }) => below).map(({ path }) => path));

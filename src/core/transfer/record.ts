@@ -1,4 +1,4 @@
-/** A node as transfers carry it, and how a file's kind names stand for create modes. */
+/** Defines the record that represents a znode in a transfer, and functions to compare such records. */
 
 import { equalBytes } from '../base/bytes.ts';
 import { equalAcls, type Acl } from '../model/acl.ts';
@@ -8,46 +8,47 @@ import type { Stat } from '../model/stat.ts';
 export const KINDS = ['persistent', 'ephemeral', 'container', 'ttl'] as const;
 export type Kind = (typeof KINDS)[number];
 
-/** A kind, and the time to live of a TTL node. */
+/** The kind of a znode, and its time to live if it is a TTL znode. */
 export interface KindInfo {
   readonly kind: Kind;
   readonly ttlMs: bigint | null;
 }
 
 export interface NodeRecord extends KindInfo {
-  /** Below the transfer's root; empty for the root itself. */
+  /** The path relative to the root of the transfer. Empty for the root itself. */
   readonly path: string;
-  /** Null is not the same as empty. */
+  /** The znode's data. Null is distinct from empty data. */
   readonly data: Uint8Array | null;
-  /** Null: not known. */
+  /** Null if the ACL is unknown. */
   readonly acl: readonly Acl[] | null;
-  /** Digest ids came back masked, because the session that read them has no ADMIN: writing them would lock people out. */
+  /** Whether the server masked digest ids because the session lacks ADMIN. Writing such an ACL would lock users out. */
   readonly aclMasked: boolean;
-  /** Null where the source tells none (foreign files). */
+  /** Null if the source has no stat, as in exports from other tools. */
   readonly stat: Stat | null;
-  /** It changed while it was being read. */
+  /** Whether the znode changed while it was being read. */
   readonly changed: boolean;
   /**
-   * The file (a foreign one) does not have it, only nodes below it: it is made, empty, where there is none; where
-   * there is one that is left as it is, and is the same in a comparison.
+   * Set if the source contains only descendants of this znode. The znode is created empty if the target lacks it. An
+   * existing one is left unchanged and compares as equal.
    */
   readonly implied?: true;
   /** The file specifies no ACL for this znode, and `acl` is only its format's default. It is never written. */
   readonly defaultAcl?: true;
 }
 
-/** Whether a node belongs to a session. The one kind that Stat tells. */
+/** Whether the znode is ephemeral, which is the only kind that a Stat reveals. */
 export function isEphemeralKind({ kind }: KindInfo): boolean {
   return kind === 'ephemeral';
 }
 
-/** Where something differs. */
+/** The aspect in which two znodes differ. */
 export type Difference = 'data' | 'acl' | 'kind';
 
 /**
- * In what two nodes differ. ACLs that are not known are not compared; of masked ones, what is not masked is.
+ * Returns the aspects in which two znodes differ. Unknown ACLs are not compared, and masked ACLs are compared without
+ * their hashes.
  *
- * @param kinds whether both sides know their kinds
+ * @param kinds Whether both sides know their znode kinds.
  */
 export function differencesOf(a: NodeRecord, b: NodeRecord, kinds: boolean): Difference[] {
   const out: Difference[] = [];
@@ -58,7 +59,10 @@ export function differencesOf(a: NodeRecord, b: NodeRecord, kinds: boolean): Dif
   return out;
 }
 
-/** As the server shows it to a session without ADMIN: users of digest ids, and not their hashes (ZOOKEEPER-1634). */
+/**
+ * Returns the ACL as the server shows it to a session without ADMIN: digest ids keep their user but lose their hash
+ * (ZOOKEEPER-1634).
+ */
 export function maskAcl(acl: readonly Acl[]): readonly Acl[] {
   return acl.map(({ perms, id: { scheme, id } }) => ({
     perms,
@@ -66,34 +70,32 @@ export function maskAcl(acl: readonly Acl[]): readonly Acl[] {
   }));
 }
 
-/** Whether both are the same bytes; null equals only null. */
+/** Whether two values have the same bytes. Null equals only null. */
 export function equalData(a: Uint8Array | null, b: Uint8Array | null): boolean {
   return a === null || b === null ? a === b : equalBytes(a, b);
 }
 
 /**
- * Whether two nodes differ in their data only as null differs from empty, on a folder: some clients make folders with
- * the one, some with the other, and nobody keeps anything in either. Of a node without a stat it is not known whether it
- * has children.
+ * Whether both znodes have null or empty data, and at least one has children. Clients create parents with either value,
+ * so the difference is meaningless. A znode without a stat is assumed to have children.
  */
 export function areBareFolders(a: Pick<NodeRecord, 'data' | 'stat'>, b: Pick<NodeRecord, 'data' | 'stat'>): boolean {
   const hasChildren = ({ stat }: Pick<NodeRecord, 'stat'>): boolean => stat === null || stat.numChildren > 0;
   return (a.data?.length ?? 0) === 0 && (b.data?.length ?? 0) === 0 && (hasChildren(a) || hasChildren(b));
 }
 
-/** A server keeps the order of entries, but drops repeated ones (PrepRequestProcessor.fixupACL). */
+/** Compares ACLs as a server stores them: in order, but without duplicate entries (PrepRequestProcessor.fixupACL). */
 export function sameAcls(a: readonly Acl[], b: readonly Acl[]): boolean {
   return equalAcls(withoutRepeats(a), withoutRepeats(b));
 }
 
-/** The entries, each once. */
 export function withoutRepeats(acl: readonly Acl[]): readonly Acl[] {
   const key = ({ perms, id }: Acl): string => `${perms}:${id.scheme}:${id.id}`;
   const seen = new Set<string>();
   return acl.filter((entry) => !seen.has(key(entry)) && seen.add(key(entry)) !== undefined);
 }
 
-/** How a node of this kind is created. Names are taken as they are, so that none is made sequential again. */
+/** Returns the create mode for a znode kind. It is never sequential, because the copied name already has its suffix. */
 export function modeOf(kind: Kind): CreateMode {
   if (kind === 'container') return CreateMode.CONTAINER;
   if (kind === 'ttl') return CreateMode.PERSISTENT_WITH_TTL;

@@ -1,4 +1,4 @@
-/** Which subtrees a job may not touch, refused by name before anything is read or written. */
+/** Checks by path, before anything is read or written, that a job does not touch a forbidden subtree. */
 
 import type { ZooKeeper } from '../client/api.ts';
 import { UsageError } from '../model/errors.ts';
@@ -6,45 +6,53 @@ import { isWithin } from '../model/zpath.ts';
 
 export type SystemScope = Pick<ZooKeeper, 'chroot' | 'capabilities'>;
 
-/** Whether a path, without the chroot, is one of the servers' own. */
+/** Whether a path is in the server's own subtree, such as `/zookeeper`. The path is relative to the client's chroot. */
 export function isSystemPath(client: SystemScope, path: string): boolean {
   return isWithin(`${client.chroot}${path}`, client.capabilities.systemPath);
 }
 
-/** Nothing is written at or below the servers' own nodes. @throws UsageError SystemPath */
+/**
+ * Prevents writes to the server's own subtree.
+ *
+ * @throws UsageError SystemPath if the path is in that subtree.
+ */
 export function refuseSystem(client: SystemScope, path: string): void {
   if (isSystemPath(client, path)) {
     throw new UsageError('SystemPath', `${path} belongs to the servers themselves: it is not written to`);
   }
 }
 
-/** The root stays. @throws UsageError RootRefused */
+/**
+ * Prevents the root from being deleted or moved.
+ *
+ * @throws UsageError RootRefused if the path is `/`.
+ */
 export function refuseRoot(path: string, what: string): void {
   if (path === '/') throw new UsageError('RootRefused', `the root cannot be ${what}: choose the nodes below it`);
 }
 
-/** Where a subtree lies. */
+/** The location of a subtree: a client's servers and chroot, and a path. */
 export interface Place {
   readonly client: Pick<ZooKeeper, 'chroot' | 'servers'>;
   readonly path: string;
 }
 
-/** Whether both connect strings name a server of the other by the same host and port: then they lead to one ensemble. */
+/** Whether both connect strings contain the same host and port, and so lead to the same ensemble. */
 export function shareServer(a: Place, b: Place): boolean {
   const names = new Set(a.client.servers.map(({ host, port }) => `${host}:${port}`));
   return b.client.servers.some(({ host, port }) => names.has(`${host}:${port}`));
 }
 
-/** A place's path with the chroot. */
+/** Returns the path as the server sees it, including the chroot. */
 export const realPath = ({ client, path }: Place): string =>
   path === '/' ? (client.chroot === '' ? '/' : client.chroot) : `${client.chroot}${path}`;
 
 /**
- * Why a subtree is not copied or moved to a place of the same ensemble: the walk would find what it wrote, and a move
- * would delete what it had just "copied".
+ * Explains why a subtree cannot be copied or moved to a target in the same ensemble. With an overlap, the walk would
+ * read its own writes, and a move would delete its own copy.
  *
- * @param removes whether nodes of the target, or of the source, are removed: then the source must not lie in it either
- * @returns null where both are apart
+ * @param removes Whether the job deletes znodes. If so, the source must not be inside the target either.
+ * @returns Null if the subtrees do not overlap.
  */
 export function overlapOf(from: Place, to: Place, removes: boolean): string | null {
   const source = realPath(from);

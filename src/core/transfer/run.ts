@@ -1,4 +1,4 @@
-/** A running job: what its parts share. In: the work's sides. Out: progress, items, checkpoints. */
+/** Holds the state that all components of a running job share, and emits its progress, results and checkpoints. */
 
 import type { CancelTimer } from '../base/clock.ts';
 import { createThrottle, type Throttle } from '../tasks/throttle.ts';
@@ -29,9 +29,9 @@ export class JobRun {
   readonly #throttle: Throttle;
   #tick: CancelTimer = () => undefined;
   #waiting = 0;
-  /** It goes on where an interrupted one was. */
+  /** Whether this run resumes an interrupted job. */
   resumed = false;
-  /** Set when it has ended. */
+  /** The final state, or null while the job is running. */
   ended: 'done' | 'stopped' | 'cancelled' | null = null;
   phase: JobPhase = 'running';
   zxidBefore: bigint | null = null;
@@ -77,7 +77,7 @@ export class JobRun {
     };
   }
 
-  /** The session of a side; the same for both when they share one. */
+  /** Returns the endpoint of a subtree. Subtrees with the same session provider share one endpoint. */
   endpoint(side: LiveSide): Endpoint {
     const known = this.#endpoints.get(side.source);
     if (known !== undefined) return known;
@@ -92,47 +92,54 @@ export class JobRun {
     return endpoint;
   }
 
-  /** Connects a side. @throws as Endpoint.prepare */
+  /** Connects to a subtree's ensemble. Throws the same errors as `TransferEndpoint.prepare`. */
   prepare(side: LiveSide): Promise<ZooKeeper> {
     return this.endpoint(side).prepare();
   }
 
-  /** Begins a phase; nodes are counted anew. */
+  /** Starts a phase and resets the znode count. */
   begin(phase: JobPhase, nodesTotal: number | null, nodes = 0): void {
     this.phase = phase;
     this.meter.begin(nodesTotal, nodes);
     this.#tell();
   }
 
-  /** How many nodes a live subtree has, where its servers tell it (3.6 and later). */
+  /** Returns the number of znodes in a live subtree, or null if the server cannot count them (before 3.6). */
   countOf(side: LiveSide): Promise<number | null> {
     return this.endpoint(side).countAt(side.path);
   }
 
-  /** A node is through. */
+  /** Counts one processed znode. */
   count(path: string, bytes: number): void {
     this.meter.count(path, bytes);
     this.touch();
   }
 
-  /** Something changed that progress tells of. */
+  /** Schedules a throttled progress update. */
   touch(): void {
     this.#throttle.request();
   }
 
-  /** As `step`, where there is nothing to wait for: a loop over all nodes saves a turn for each. @returns false: `step` is due */
+  /**
+   * A synchronous fast path for `step`, which saves one `await` per znode. If it returns false, the caller must await
+   * `step`.
+   */
   stepAtOnce(): boolean {
     this.log.throwFailure();
     return this.control.open;
   }
 
-  /** Waits while it is paused, and for the rate. @throws CancelledError; what the log failed with */
+  /**
+   * Waits while the job is paused or rate-limited. Rethrows any failure of the job's log.
+   *
+   * @throws CancelledError if the job is cancelled.
+   */
   async step(): Promise<void> {
     if (!this.control.open) await this.control.grant(1);
     this.log.throwFailure();
   }
 
-  /** Items and progress come at least this often while it runs. */
+  /** Starts the timer that emits results and progress periodically. */
   start(): void {
     this.#tick = this.deps.clock.after(PROGRESS_EVERY_MS, () => {
       this.report.flush();
@@ -156,7 +163,7 @@ export class JobRun {
     this.log.checkpoint(checkpoint, this.report.takeLogged());
   }
 
-  /** Goes on where an interrupted one was. */
+  /** Restores the state of an interrupted job. */
   restore(checkpoint: Checkpoint, items: readonly JobItem[]): void {
     this.report.restore(checkpoint, items);
     this.phase = checkpoint.phase;
@@ -166,7 +173,7 @@ export class JobRun {
     this.zxidBefore = zxidOf(checkpoint.zxidBefore);
   }
 
-  /** Begins anew after all: what an interrupted one left is of no use. */
+  /** Resets the restored state, because the output of the interrupted job turned out to be unusable. */
   forget(): void {
     this.report.restore({ counts: this.report.none, leftOut: {}, changed: 0 }, []);
     this.meter.bytes = 0;
@@ -188,7 +195,11 @@ export class JobRun {
   }
 }
 
-/** The root of what is read must be there. @throws KeeperError NoNode, NoAuth */
+/**
+ * Passes the entries through, but fails if the root is missing, or is unreadable while `readable` is true.
+ *
+ * @throws KeeperError NoNode or NoAuth.
+ */
 export async function* withRoot(
   entries: AsyncIterable<readonly SourceEntry[]>,
   path: string,
@@ -204,7 +215,7 @@ export async function* withRoot(
   }
 }
 
-/** The same stream, its next batch already on its way while one is worked on. */
+/** Passes the batches through, and requests the next batch while the consumer processes the current one. */
 export async function* ahead<T>(batches: AsyncIterable<T>): AsyncGenerator<T> {
   const iterator = batches[Symbol.asyncIterator]();
   let next = iterator.next();
@@ -213,7 +224,7 @@ export async function* ahead<T>(batches: AsyncIterable<T>): AsyncGenerator<T> {
       const { done, value } = await next;
       if (done === true) return;
       next = iterator.next();
-      // A failure is met when its turn comes.
+      // Avoid an unhandled rejection. The error is thrown when this batch is awaited.
       next.catch(() => undefined);
       yield value;
     }
@@ -223,7 +234,7 @@ export async function* ahead<T>(batches: AsyncIterable<T>): AsyncGenerator<T> {
   }
 }
 
-/** Whether an error is this job's own cancellation. */
+/** Whether the error was caused by cancelling this job. */
 export function isOwnCancel(error: unknown, control: Control): boolean {
   return control.cancelled && error instanceof CancelledError;
 }

@@ -1,6 +1,6 @@
 /**
- * Whether two connect strings lead to one ensemble, whatever its servers are called in them: `zk1` and `zk2`, a name
- * and an address. A move that takes its own source for the copy deletes it. Must hold: no doubt ends in "two".
+ * Determines whether two connect strings lead to the same ensemble, even if they use different servers or host names. A
+ * move that mistook its source for the copy would delete the data, so any doubt must result in "same ensemble".
  */
 
 import { statIfShown } from '../client/presence.ts';
@@ -10,19 +10,19 @@ import type { LiveSide } from './api.ts';
 import { Endpoint } from './endpoint.ts';
 import { realPath, type Place } from './rules.ts';
 
-/** One end and its subtree. */
+/** A subtree together with its endpoint. */
 export interface End {
   readonly endpoint: Endpoint;
   readonly side: LiveSide;
 }
 
 /**
- * Connects `from`, and finds out. A new session is a transaction of its ensemble, which the other end sees go by
- * exactly when it is the same one: the last zxids of to, from and to again, each behind a sync, then go up. Where
- * sessions are no transactions (localSessionsEnabled) a node decides that both can see.
+ * Connects `from` and checks whether it reaches the same ensemble as `to`. Creating a session is a transaction. So in
+ * one ensemble, the synced zxids of `to`, `from` and `to` again must increase in that order. If sessions are not
+ * transactions (localSessionsEnabled), a znode that both can see is compared instead. Throws the same errors as
+ * `TransferEndpoint.prepare`.
  *
- * @param from not connected yet, or its session is the one of `to`
- * @throws as Endpoint.prepare
+ * @param from Must not be connected yet, unless it shares the session of `to`.
  */
 export async function isSameEnsemble(from: End, to: End): Promise<boolean> {
   if (from.endpoint === to.endpoint) return true;
@@ -32,7 +32,8 @@ export async function isSameEnsemble(from: End, to: End): Promise<boolean> {
   const between = await zxidOf(from);
   const after = await zxidOf(to);
   if (between !== before) return before < between && between <= after;
-  // Both stand at the same count, by chance or because sessions do not count: one more tells which.
+  // The zxids are equal, either by coincidence or because sessions are not transactions. Opening another session shows
+  // which.
   await openOne(from);
   const now = await zxidOf(from);
   return now === between ? seeTheSame(from, to) : now <= (await zxidOf(to));
@@ -53,12 +54,12 @@ async function seeTheSame(from: End, to: End): Promise<boolean> {
   const [a, b] = await Promise.all([placeOf(from), placeOf(to)]);
   const realA = realPath(a);
   const realB = realPath(b);
-  // The deeper of both is, or would be, within reach of either session.
+  // Start with the deeper path, which is the one that can be inside both chroots.
   for (let path: string | null = realA.length > realB.length ? realA : realB; path !== null; path = parentPath(path)) {
     if (!isWithinReach(a, path) || !isWithinReach(b, path)) return true;
     const [here, there] = await Promise.all([statAt(from, a, path), statAt(to, b, path)]);
     if ((here === null) !== (there === null)) return false;
-    // Not there, or not to be seen by one of them: what is above it decides.
+    // If the znode is missing on both sides, or hidden from one session, compare its parent instead.
     if (here && there) return isSame(here, there);
   }
   return true;
@@ -69,11 +70,10 @@ const placeOf = async ({ endpoint, side }: End): Promise<Place> => ({
   path: side.path,
 });
 
-/** Whether a session's chroot lets it see the path. */
 const isWithinReach = ({ client: { chroot } }: Place, path: string): boolean =>
   path === chroot || path.startsWith(`${chroot}/`);
 
-/** @returns as statIfShown */
+/** @returns The stat, null if the znode does not exist, or undefined if the session may not see it. */
 function statAt({ endpoint }: End, { client: { chroot } }: Place, path: string): Promise<Stat | null | undefined> {
   return endpoint.read('read', (client) => statIfShown(client, path === chroot ? '/' : path.slice(chroot.length)));
 }

@@ -1,6 +1,6 @@
 /**
- * What transfers read: nodes in the one order (order.ts), whatever they come from. Must hold: strictly ascending, a
- * node before what is below it, and no node whose parent did not come before it.
+ * Defines the znode streams that transfers read, from any source. A stream is strictly ascending in traversal order,
+ * and every znode comes after its parent.
  */
 
 import type { Stat } from '../model/stat.ts';
@@ -8,27 +8,27 @@ import type { ExportInput, TransferTools } from './ports.ts';
 import type { Kind, NodeRecord } from './record.ts';
 
 /**
- * Why a node, with everything below it, is not among those that were read:
- * - ephemeral: it belongs to a session
- * - system: `/zookeeper`, the server's own
- * - unreadable: this session may not read it (its data, its children's names or its ACL)
- * - vanished: it was listed, and gone when it was read
+ * Why a znode and all its descendants were skipped.
+ * - ephemeral: the znode is ephemeral.
+ * - system: it is the server's own `/zookeeper`.
+ * - unreadable: the session may not read its data, its children or its ACL.
+ * - vanished: it was deleted between being listed and being read.
  */
 export const LEFT_REASONS = ['ephemeral', 'system', 'unreadable', 'vanished'] as const;
 export type LeftReason = (typeof LEFT_REASONS)[number];
 
-/** A node that is there, or was, and is not read. It stands in its place of the order. */
+/** A znode that was not read. It takes the position in the stream that its record would have had. */
 export interface LeftNode {
   readonly path: string;
   readonly left: LeftReason;
   readonly kind: Kind;
-  /** The server's own words, where it had any. */
+  /** The server's error message, if there was one. */
   readonly message: string | null;
-  /** What was read of it all the same: its data could not be. */
+  /** The stat and ACL, if they could be read although the data could not. */
   readonly head?: LeftHead;
 }
 
-/** Stat and ACL of a node whose data cannot be read. */
+/** The stat and ACL of a znode whose data cannot be read. */
 export interface LeftHead {
   readonly stat: Stat;
   readonly acl: NodeRecord['acl'];
@@ -37,7 +37,6 @@ export interface LeftHead {
 
 export type SourceEntry = NodeRecord | LeftNode;
 
-/** Whether an entry stands for a node that was left out. */
 export function isLeft(entry: SourceEntry): entry is LeftNode {
   return 'left' in entry;
 }
@@ -51,48 +50,55 @@ export async function* replaceNullData(
   }
 }
 
-/** Nodes in batches, each a bounded number and amount of data. */
+/** A source of znodes. Each batch is limited in both its number of znodes and its data size. */
 export interface RecordSource {
-  /** Whether it tells containers and TTL nodes from other persistent ones. The protocol does not (DataNode.copyStat). */
+  /**
+   * Whether the source distinguishes container and TTL znodes from persistent ones. The protocol does not
+   * (DataNode.copyStat).
+   */
   readonly kinds: boolean;
-  /** Whether it has ACLs. */
+  /** Whether the source provides ACLs. */
   readonly acls: boolean;
   /**
-   * The entries behind `after`, from the first where it is null. Called once.
+   * Streams the entries after the path `after`, or all entries if it is null. Call it only once.
    *
-   * @throws what its origin throws: UsageError BadExport, FileFailed, Unreachable; AuthFailedError; CancelledError
+   * @throws UsageError BadExport, FileFailed or Unreachable; AuthFailedError; or CancelledError.
    */
   read(after: string | null): AsyncIterable<readonly SourceEntry[]>;
 }
 
-/** What a file says of itself, whoever wrote it. */
+/** The metadata of an export file in any supported format. */
 export interface FileFacts {
   readonly format: 'zooscope' | 'zk_shell' | 'zkui' | 'zoonavigator';
   readonly source: string | null;
   readonly root: string | null;
   readonly atMs: number | null;
   readonly zxid: bigint | null;
-  /** Whether ephemeral nodes are in it, where it says so. */
+  /** Whether the file includes ephemeral znodes. Absent if the format does not say. */
   readonly ephemerals?: boolean;
-  /** As in RecordSource. */
+  /** Whether the file distinguishes container and TTL znodes from persistent ones. */
   readonly kinds: boolean;
   readonly acls: boolean;
 }
 
-/** A file that was gone through to its end, and is as its format says. */
+/** An export file that has been read completely and conforms to its format. */
 export interface CheckedFile {
   readonly facts: FileFacts;
   readonly nodes: number;
   readonly bytes: number;
-  /** Its nodes in the one order, the root (path '') first; every call begins anew. @throws UsageError BadExport, FileFailed */
+  /**
+   * Streams the znodes in traversal order, starting with the root (path ''). Each call starts a new stream.
+   *
+   * @throws UsageError BadExport if the file has become invalid, or FileFailed if it cannot be read.
+   */
   records(): AsyncIterable<readonly NodeRecord[]>;
 }
 
 /**
- * Finds out a file's format and goes through it to its end (format/open.ts).
+ * Detects a file's format and validates the whole file.
  *
- * @param onNodes told how many nodes have been gone through; may throw to end it
- * @throws UsageError BadExport with the line and the reason, FileFailed
+ * @param onNodes Called with the number of znodes checked so far. It may throw to abort.
+ * @throws UsageError BadExport with the line number and the reason, or FileFailed if the file cannot be read.
  */
 export type CheckFile = (
   input: ExportInput,
@@ -100,8 +106,11 @@ export type CheckFile = (
   onNodes: (nodes: number) => void,
 ) => Promise<CheckedFile>;
 
-/** Which kinds nodes have, where something else than the protocol tells it: a data directory on this machine. */
+/** Provides the znode kinds that the protocol does not reveal, for example from a local data directory. */
 export interface KindTeller {
-  /** @param path absolute, chroot included @returns null where it does not know the node */
+  /**
+   * @param path The absolute path, including the chroot.
+   * @returns Null if the znode is unknown.
+   */
   kindOf(path: string, czxid: bigint): { readonly kind: Kind; readonly ttlMs: bigint | null } | null;
 }

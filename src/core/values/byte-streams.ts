@@ -1,16 +1,16 @@
-/** Bytes read and written in order. Must hold: nothing is read past the end or written past the limit; both throw ValueError. */
+/** Sequential readers and writers for bytes. Reading past the end or writing past the limit throws ValueError. */
 
 import { viewOf } from '../base/bytes.ts';
 import { ValueError, wellFormed } from './value-error.ts';
 
-/** The bytes of a magic number that is spelt as a string, one for each character. */
+/** Converts a magic number from a string to bytes, one byte per character. */
 export const magicBytes = (text: string): Uint8Array => Uint8Array.from(text, (char) => char.charCodeAt(0));
 
-/** Whether `magic` stands at this place. */
+/** Whether `bytes` contains `magic` at the given offset. */
 export const hasMagic = (bytes: Uint8Array, magic: Uint8Array, at = 0): boolean =>
   bytes[at] === magic[0] && magic.every((byte, index) => bytes[at + index] === byte);
 
-/** Reads from the front. */
+/** Reads a byte array sequentially. */
 export class ByteInput {
   readonly bytes: Uint8Array;
   at: number;
@@ -38,21 +38,21 @@ export class ByteInput {
     return viewOf(this.take(count));
   }
 
-  /** Unsigned, the lowest byte first. */
+  /** Reads an unsigned little-endian integer of `count` bytes. */
   little(count: number): number {
     let value = 0;
     for (let index = 0; index < count; index++) value += this.byte() * 256 ** index;
     return value;
   }
 
-  /** Unsigned, the highest byte first. */
+  /** Reads an unsigned big-endian integer of `count` bytes. */
   big(count: number): number {
     let value = 0;
     for (let index = 0; index < count; index++) value = value * 256 + this.byte();
     return value;
   }
 
-  /** Seven bits a byte, the lowest first, up to 64. */
+  /** Reads an unsigned LEB128 varint of up to 64 bits. */
   varint(): bigint {
     for (let value = 0n, shift = 0n; ; shift += 7n) {
       const byte = this.byte();
@@ -62,7 +62,7 @@ export class ByteInput {
     }
   }
 
-  /** Goes past `magic` if that comes next. */
+  /** Consumes `magic` if it comes next, and returns whether it did. */
   skips(magic: Uint8Array): boolean {
     const found = hasMagic(this.bytes, magic, this.at);
     if (found) this.at += magic.length;
@@ -70,7 +70,10 @@ export class ByteInput {
   }
 }
 
-/** Grows with what is written, never with what a header claims. */
+/**
+ * A growable output buffer. It allocates memory for the bytes actually written, and never for a size that a header
+ * claims.
+ */
 export class ByteOutput {
   readonly #bytesMax: number;
   #bytes = new Uint8Array(64);
@@ -80,12 +83,12 @@ export class ByteOutput {
     this.#bytesMax = bytesMax;
   }
 
-  /** What has been written, not copied. */
+  /** Returns a view of the written bytes, without copying. */
   written(from = 0): Uint8Array {
     return this.#bytes.subarray(from, this.length);
   }
 
-  /** @throws ValueError when so many more would pass the limit */
+  /** @throws ValueError if `count` more bytes would exceed the limit. */
   admit(count: number): void {
     if (this.length + count > this.#bytesMax) throw new ValueError('tooLarge');
   }
@@ -113,7 +116,7 @@ export class ByteOutput {
     return this;
   }
 
-  /** Writes again what stands `distance` back. It may overlap itself, which is how runs are coded. */
+  /** Copies `count` bytes from `distance` bytes back. The ranges may overlap, which is how LZ77 formats encode runs. */
   repeat(distance: number, count: number): void {
     wellFormed(distance > 0 && distance <= this.length);
     this.#grow(count);
@@ -132,7 +135,7 @@ export class ByteOutput {
   }
 }
 
-/** The bytes in pieces of `size`, the last one shorter. */
+/** Splits bytes into chunks of `size`. The last chunk may be shorter. */
 export function* piecesOf(bytes: Uint8Array, size: number): Generator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
 }

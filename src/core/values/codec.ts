@@ -1,30 +1,47 @@
-/** What a layer has to bring for its row in layers.ts. */
+/** Defines the interface of a value layer: a compression format, base64 or a character encoding. */
 
-/** Puts a layer around bytes. @throws ValueError for what it cannot hold */
+/**
+ * Encodes bytes with one layer.
+ *
+ * @throws ValueError if the layer cannot represent the content.
+ */
 export type Wrap = (inner: Uint8Array) => Uint8Array;
 
 export interface Unwrapped {
   readonly inner: Uint8Array;
-  /** Writes in the manner that was found: header, checksums, line length, byte order mark. */
+  /**
+   * Encodes new content with the options of the original value, such as its header, checksums, line length or byte
+   * order mark.
+   */
   readonly wrap: Wrap;
 }
 
-/** One way to store bytes in other bytes. */
+/** Decodes and encodes one layer of a znode value, such as gzip, base64 or GBK. */
 export interface Codec {
-  /** The same in every language. */
+  /** The display name, which is not translated. */
   readonly label: string;
-  /** An encoding has UTF-8 inside, and no further layer. */
+  /**
+   * `packing` is compression or base64. `encoding` is a character encoding, which decodes to UTF-8 and is always the
+   * innermost layer.
+   */
   readonly kind: 'packing' | 'encoding';
-  /** What such values begin with: one that does and cannot be unpacked is reported as damaged. */
+  /** The magic number of the format. A value that starts with it but cannot be decoded is reported as damaged. */
   readonly magic?: Uint8Array;
-  /** Whether a value without the magic is worth a try. The try counts when something known comes out. */
+  /**
+   * Whether to try this codec on a value without the magic number. The attempt is accepted only if the decoded content
+   * is recognizable.
+   */
   readonly mayBe?: (bytes: Uint8Array, isText: boolean) => boolean;
-  /** Its checksum, or a magic number further in, proves a try right, whatever comes out. */
+  /**
+   * Whether successful decoding alone proves the format, because the format has a checksum or an inner magic number.
+   */
   readonly checksummed?: boolean;
-  /** For an encoding: how much bytes that are no UTF-8 text look like it; about 1 for ordinary text. */
+  /**
+   * For a character encoding, scores how plausible non-UTF-8 bytes are in that encoding. Ordinary text scores about 1.
+   */
   readonly likeness?: (bytes: Uint8Array) => number;
-  /** @throws ValueError */
+  /** @throws ValueError if the bytes are malformed or the result exceeds `maxBytes`. */
   readonly unwrap: (outer: Uint8Array, bytesMax: number) => Unwrapped;
-  /** For a new value. */
+  /** Encodes a new value with default options. */
   readonly wrap: Wrap;
 }

@@ -1,6 +1,6 @@
 /**
- * The text inside a value, for editing outside the window. Bytes that the user did not change stay the same, and input
- * whose encoding is unknown is never converted silently.
+ * Extracts the text of a value for editing in an external editor. Bytes that the user did not change stay the same, and
+ * input whose encoding is unknown is never converted silently.
  */
 
 import { decodeTextFile, isPlausibleLatin1 } from '../base/text-file.ts';
@@ -21,7 +21,11 @@ export interface EditableText {
   readonly text: string;
   /** The labels of the layers, as in `gzip › GBK`. Empty for plain UTF-8. */
   readonly layers: string;
-  /** Returns the bytes to store. @throws ValueError if the value's encoding lacks a character */
+  /**
+   * Returns the bytes to store.
+   *
+   * @throws ValueError if the value's encoding cannot represent a character.
+   */
   readonly encode: (text: string) => Uint8Array;
   /** Decodes a file that replaces the text. Returns null if its encoding cannot be determined. */
   readonly decodeInput: (bytes: Uint8Array) => DecodedInput | null;

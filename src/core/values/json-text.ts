@@ -1,6 +1,6 @@
 /**
- * JSON as text: judged, laid out and packed without being parsed into values, so that numbers of any length,
- * doubled keys and the order of members stay as they are (RFC 8259). In: text. Out: text, or where it is wrong.
+ * Validates, formats and minifies JSON (RFC 8259) without parsing it into values. That preserves long numbers,
+ * duplicate keys and the order of members.
  */
 
 export type JsonFault =
@@ -8,7 +8,7 @@ export type JsonFault =
 
 export interface TextProblem<Fault extends string> {
   readonly fault: Fault;
-  /** Offset in UTF-16 units, and the same as line and column, both from 1. */
+  /** The offset in UTF-16 code units. `line` and `column` give the same position, starting at 1. */
   readonly at: number;
   readonly line: number;
   readonly column: number;
@@ -29,18 +29,21 @@ interface Token {
   readonly end: number;
 }
 
-/** Why a text is no JSON, or null when it is. */
+/** Returns the first syntax error in a text, or null if the text is valid JSON. */
 export function jsonProblem(text: string): JsonProblem | null {
   const fault = walk(text, () => undefined);
   return fault === null ? null : { ...fault, ...lineAndColumn(text, fault.at) };
 }
 
-/** Deeper levels stand below each other: thousands of them would be more space than text. */
+/** Deeper levels are not indented further, because thousands of levels would produce more whitespace than content. */
 const INDENT_DEPTH_MAX = 100;
 
 export const indentOf = (depth: number): string => '  '.repeat(Math.min(depth, INDENT_DEPTH_MAX));
 
-/** The same JSON with two spaces of indent and \n; null when the text is no JSON. Tokens are copied, not rewritten. */
+/**
+ * Pretty-prints JSON with an indent of two spaces. Tokens are copied unchanged. Returns null if the text is not valid
+ * JSON.
+ */
 export function formatJson(text: string, lineBreak = '\n'): string | null {
   const out: string[] = [];
   let depth = 0;
@@ -59,18 +62,18 @@ export function formatJson(text: string, lineBreak = '\n'): string | null {
   return fault === null ? out.join('') : null;
 }
 
-/** The same JSON without space between tokens; null when the text is no JSON. */
+/** Removes all whitespace between tokens. Returns null if the text is not valid JSON. */
 export const minifyJson = (text: string): string | null => packJson(text, { gap: '', tail: '' });
 
-/** How JSON stands on one line. */
+/** The whitespace style of single-line JSON. */
 export interface Packing {
-  /** Behind each colon and comma: Python writes a space, most others nothing. */
+  /** The text after each colon and comma. Python writes a space, and most other libraries write nothing. */
   readonly gap: string;
-  /** Behind the value: the line break that `echo` leaves. */
+  /** The whitespace after the value, such as the newline that `echo` adds. */
   readonly tail: string;
 }
 
-/** The same JSON on one line; null when the text is no JSON. */
+/** Formats JSON on one line in the given style. Returns null if the text is not valid JSON. */
 export function packJson(text: string, { gap, tail }: Packing): string | null {
   const out: string[] = [];
   const fault = walk(text, ({ kind, start, end }) =>
@@ -79,7 +82,7 @@ export function packJson(text: string, { gap, tail }: Packing): string | null {
   return fault === null ? out.join('') + tail : null;
 }
 
-/** The packing that gives exactly this text back from any layout of it; null where none does. */
+/** Returns the single-line style that reproduces this text exactly, or null if there is none. */
 export function packingOf(text: string): Packing | null {
   const tail = text.slice(text.trimEnd().length);
   let gap: string | undefined;
@@ -95,7 +98,10 @@ export function packingOf(text: string): Packing | null {
   return fault === null && fits ? { gap: gap ?? '', tail } : null;
 }
 
-/** Goes over all tokens in order, checking the grammar with a stack of its own: deep nesting must not end the page. */
+/**
+ * Visits all tokens in order and checks the grammar. It uses an explicit stack, so that deep nesting cannot overflow
+ * the call stack.
+ */
 function walk(text: string, visit: (token: Token) => void): { fault: JsonFault; at: number } | null {
   const stack: ('{' | '[')[] = [];
   let expect: Expected = 'value' as Expected;
@@ -189,7 +195,7 @@ function matchEnd(pattern: RegExp, text: string, from: number): number {
   return pattern.test(text) ? pattern.lastIndex : -1;
 }
 
-/** Line and column of an offset, both from 1. */
+/** Converts an offset to a line and a column, both starting at 1. */
 export function lineAndColumn(text: string, at: number): { readonly line: number; readonly column: number } {
   const before = text.slice(0, at).split(/\r\n?|\n/);
   return { line: before.length, column: (before.at(-1) as string).length + 1 };

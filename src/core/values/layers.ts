@@ -1,4 +1,7 @@
-/** The table of layers: what can be taken off a value and put back. Another one is a file and a row here. */
+/**
+ * Registers the layers (compression formats, base64 and character encodings) that can be removed from a value and
+ * applied again. To add a layer, implement a codec and list it here.
+ */
 
 import { big5, gbk, shiftJis } from './charsets/double-byte.ts';
 import { latin1, windows1252 } from './charsets/single-byte.ts';
@@ -11,7 +14,7 @@ import { snappy, snappyFramed, snappyJava } from './packings/snappy.ts';
 import { zstd } from './packings/zstd/frame.ts';
 import { ValueError } from './value-error.ts';
 
-/** Of two that fit alike, the earlier is taken. */
+/** If two layers match equally well, the one listed first wins. */
 export const LAYERS = {
   gzip,
   deflate,
@@ -50,9 +53,10 @@ const SPELLINGS = new Map<string, LayerName>([
 ]);
 
 /**
- * Names as people type them, the outermost first: `base64,gzip`, `gzip > Shift_JIS`. UTF-8 is no layer, and is left out.
+ * Parses a list of layer names, outermost first, such as `base64,gzip` or `gzip > Shift_JIS`. UTF-8 is not a layer and
+ * is ignored.
  *
- * @throws ValueError for an unknown name
+ * @throws ValueError if a name is unknown.
  */
 export function parseLayerNames(text: string): LayerName[] {
   return text

@@ -1,6 +1,6 @@
 /**
- * Takes the layers off a value, and puts them back. In: stored bytes. Out: what is inside, and the way back.
- * Must hold: content that was not changed goes back as the bytes it came from; no layer unpacks past the limit.
+ * Decodes the layers of a stored value, and encodes edited content with the same layers. Unchanged content keeps its
+ * original bytes, and no layer may decode to more than the size limit.
  */
 
 import { equalBytes } from '../base/bytes.ts';
@@ -11,35 +11,35 @@ import { LAYERS, LAYER_NAMES, type LayerName } from './layers.ts';
 import { hasReaderMagic } from './readers.ts';
 import { ValueError, attempt } from './value-error.ts';
 
-/** The most that a value is unpacked to when it is looked at alone. */
+/** The maximum decoded size of a value that is viewed on its own. */
 export const UNPACKED_BYTES_MAX = 16 * 1024 * 1024;
-/** The same where it is one of many: searches, tables, changes of many nodes. */
+/** The maximum decoded size of a value that is one of many, as in searches, tables and bulk edits. */
 export const UNPACKED_AMONG_MANY_BYTES_MAX = 4 * 1024 * 1024;
 export const LAYERS_MAX = 6;
 const LIKENESS_MIN = 0.7;
 
-/** A layer as it was found on a value. */
+/** A layer that was found on a value, with its encoded (`outer`) and decoded (`inner`) bytes. */
 export interface Layer extends Unwrapped {
   readonly name: LayerName;
   readonly outer: Uint8Array;
 }
 
 export interface OpenedValue {
-  /** The outermost first. */
+  /** The layers that were removed, outermost first. */
   readonly layers: readonly Layer[];
-  /** What is inside them all. */
+  /** The content after all these layers were removed. */
   readonly bytes: Uint8Array;
-  /** Why one more layer, which is there or was asked for, did not come off. */
+  /** The reason why the next detected or requested layer could not be decoded. Null if decoding was complete. */
   readonly stopped: ValueError | null;
 }
 
 export interface OpenOptions {
-  /** Exactly these, the outermost first, in place of those that would be recognised. */
+  /** The exact layers to decode, outermost first. This disables automatic detection. */
   readonly layers?: readonly LayerName[] | undefined;
   readonly bytesMax?: number | undefined;
 }
 
-/** Takes off as many layers as come off. Never throws. */
+/** Decodes as many layers as possible. Never throws. */
 export function openValue(
   stored: Uint8Array,
   { layers: chosen, bytesMax = UNPACKED_BYTES_MAX }: OpenOptions = {},
@@ -65,7 +65,10 @@ function takenOff(name: LayerName, outer: Uint8Array, bytesMax: number, depth: n
 const stoppedAt = (name: LayerName, { fault }: ValueError, bytesMax: number): ValueError =>
   new ValueError(fault, String(fault === 'tooDeep' ? LAYERS_MAX : bytesMax), LAYERS[name].label);
 
-/** By magic first, then by trying the packings that have none, then by the looks of an encoding. */
+/**
+ * Detects layers by their magic numbers, then by trying the formats that have none, and finally by guessing the
+ * character encoding.
+ */
 function recognised(bytes: Uint8Array, bytesMax: number, depth: number): OpenedValue {
   const asItIs = { layers: [], bytes, stopped: null };
   const sure = LAYER_NAMES.find((name) => LAYERS[name].magic !== undefined && hasMagic(bytes, LAYERS[name].magic));
@@ -87,7 +90,7 @@ function recognised(bytes: Uint8Array, bytesMax: number, depth: number): OpenedV
   return encoding === null ? asItIs : { layers: [encoding], bytes: encoding.inner, stopped: null };
 }
 
-/** A few bytes look like text by chance, and a few more like text in some encoding. */
+/** Shorter content is not recognized, because a few random bytes can easily look like text. */
 const KNOWN_TEXT_BYTES_MIN = 4;
 const KNOWN_ENCODED_BYTES_MIN = 48;
 
@@ -120,9 +123,9 @@ function wrapped(name: LayerName, wrap: Wrap, inner: Uint8Array): Uint8Array {
 }
 
 /**
- * The bytes to store for other content within the same layers.
+ * Encodes new content with the layers of an existing value, and returns the bytes to store.
  *
- * @throws ValueError for a character that the encoding lacks
+ * @throws ValueError if the character encoding cannot represent a character.
  */
 export function closeValue({ layers }: Pick<OpenedValue, 'layers'>, content: Uint8Array | string): Uint8Array {
   return layers.reduceRight(
@@ -132,15 +135,18 @@ export function closeValue({ layers }: Pick<OpenedValue, 'layers'>, content: Uin
 }
 
 /**
- * A new value within layers, the outermost first.
+ * Encodes a new value with the named layers, which are listed outermost first.
  *
- * @throws ValueError as closeValue
+ * @throws ValueError if the character encoding cannot represent a character.
  */
 export function encodeValue(names: readonly LayerName[], content: Uint8Array | string): Uint8Array {
   return names.reduceRight((bytes, name) => wrapped(name, LAYERS[name].wrap, bytes), bytesOf(content));
 }
 
-/** The layers that are written otherwise here than by whoever wrote the value: the same content in other bytes. Packs each once. */
+/**
+ * Returns the layers that Zooscope would encode to different bytes than the original writer did, although the content
+ * is equal. This encodes each layer once.
+ */
 export function inexactLayers({ layers }: Pick<OpenedValue, 'layers'>): LayerName[] {
   return layers
     .filter(({ inner, outer, wrap }) => {

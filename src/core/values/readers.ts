@@ -1,4 +1,7 @@
-/** The table of readers: binary formats that are shown as JSON and not written. Another one is a file and a row here. */
+/**
+ * Registers the binary formats that can be displayed as JSON but not edited. To add a format, implement a reader and
+ * list it here.
+ */
 
 import { javaObjects } from './readers/java-objects.ts';
 import { javaUtf } from './readers/java-utf.ts';
@@ -8,7 +11,7 @@ import { protobuf } from './readers/protobuf.ts';
 import { jsonOf, type Reader } from './readers/reader.ts';
 import { orNull } from './value-error.ts';
 
-/** The first that fits is taken: those that fit by chance most often stand last. */
+/** The first matching format wins, so the formats that most often match by accident are listed last. */
 export const READERS = {
   java: javaObjects,
   'java-utf': javaUtf,
@@ -21,20 +24,23 @@ export const READERS = {
 export type ReaderName = keyof typeof READERS;
 export const READER_NAMES = Object.keys(READERS) as readonly ReaderName[];
 
-/** A reading takes many times the memory of its bytes. */
+/** Larger values are not decoded, because decoding takes many times their size in memory. */
 export const READ_BYTES_MAX = 2 * 1024 * 1024;
 
 export interface Reading {
   readonly reader: ReaderName;
-  /** JSON, laid out. Numbers have all their digits. */
+  /** The value as formatted JSON. Numbers keep all their digits. */
   readonly text: string;
 }
 
-/** Whether the bytes name their format themselves. */
+/** Whether the bytes start with the magic number of a supported binary format. */
 export const hasReaderMagic = (bytes: Uint8Array): boolean =>
   READER_NAMES.some((name) => READERS[name].hasMagic?.(bytes));
 
-/** Reads bytes that are no text, by the chosen reader or the first that fits. Null when none can. */
+/**
+ * Decodes a binary value with the requested reader, or with the first one that matches. Returns null if no reader can
+ * decode it.
+ */
 export function readValue(bytes: Uint8Array, chosen?: ReaderName): Reading | null {
   if (bytes.length > READ_BYTES_MAX) return null;
   const fitting = (how: 'hasMagic' | 'mayBe'): ReaderName[] =>

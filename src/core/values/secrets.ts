@@ -1,11 +1,17 @@
-/** What looks like a secret, and is not shown until somebody asks. Must hold: linear in the length of the text. */
+/**
+ * Detects text that looks like a secret, so that it can be masked until the user reveals it. Detection must take linear
+ * time.
+ */
 
 export const HIDDEN = '••••••';
-/** Words that name what is not for every eye, also at the end of a longer one: `dbpassword`, `keystorepass`. */
+/** Matches words that indicate a secret, also as the suffix of a longer word such as `dbpassword` or `keystorepass`. */
 const SECRET =
   /(passwords?|passwd|pwd|passphrase|secrets?|tokens?|credentials?|(api|private|access|secret)key|^(db|key|\w{0,8}store|require)?pass|密码|密钥)\d{0,3}$/;
 
-/** Whether a name, or one above it in a path, says that its value is a secret. `key` counts at the end, as in `signing.key`. */
+/**
+ * Whether a name, or any segment of a path, indicates a secret value. `key` counts only as the last word, as in
+ * `signing.key`.
+ */
 export function isSecret(name: string): boolean {
   return name.split('/').some((part) => {
     const words = part
@@ -17,14 +23,17 @@ export function isSecret(name: string): boolean {
   });
 }
 
-/** A name and what leads to its value: `a=`, `"a": `, `\"a\":` within a string, `<a>`, `a</name><value>`, `"a" value=`. */
+/**
+ * Matches a name and the syntax before its value: `a=`, `"a": `, `\"a\":` inside a string, `<a>`, `a</name><value>` or
+ * `"a" value=`.
+ */
 const NAMED =
   /(?<![\p{L}\w.-])([\p{L}\w.-]{1,200})(?:<\/name>\s{0,200}<value>|" value=|\\?["']?[ \t]{0,200}[=:][ \t]{0,200}|(?<=<\1)>)/gu;
 const QUOTED = /"(?:[^"\\\n]|\\.){0,65536}"?|'[^'\n]*'?|\\"[^"\n]*"?|\[[^\]]*\]?|\{\s*"[^}]*\}?/y;
 const IN_ELEMENT = /\s*(?:<!\[CDATA\[.*|[^<\s][^<]*)/y;
 const REST_OF_LINE = /\S.*/y;
 const WORD = /(?:\{\w+\})?[^\s,;}"]+/y;
-/** Secrets by their own shape: the password in an address, and a private key. */
+/** Matches secrets that are recognizable without a name: the password in a URL, and a PEM private key. */
 const UNNAMED =
   /(?<=:\/\/[^\s:/@"]{0,200}:)[^\s/@"]+(?=@)|(?<=BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s{0,2})[\w+/\\](?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
 
@@ -38,7 +47,10 @@ function endOf(pattern: RegExp, text: string, start: number): number | null {
   return pattern.test(text) ? pattern.lastIndex : null;
 }
 
-/** Where the value of a name ends. One whose name begins its line, as in properties and YAML, may have blanks in it. */
+/**
+ * Finds the end of a named value. If the name starts its line, as in properties files and YAML, the value may contain
+ * spaces.
+ */
 function valueEnd(text: string, nameStart: number, start: number): number | null {
   if (text[start - 1] === '>') return endOf(IN_ELEMENT, text, start);
   let margin = nameStart;
@@ -48,7 +60,7 @@ function valueEnd(text: string, nameStart: number, start: number): number | null
   return endOf(QUOTED, text, start) ?? endOf(yamlBlock, text, start) ?? endOf(REST_OF_LINE, text, start);
 }
 
-/** The places of secrets in a text, in their order, none overlapping. */
+/** Returns the ranges of the secrets in a text, sorted and without overlaps. */
 export function secretSpans(text: string): SecretSpan[] {
   const named: SecretSpan[] = [];
   for (const { index, 0: lead, 1: name = '' } of text.matchAll(NAMED)) {
@@ -70,24 +82,24 @@ export function secretSpans(text: string): SecretSpan[] {
   return spans;
 }
 
-/** Every secret has one of these in or before it: most texts need no closer look. */
+/** A fast pre-check. Every detectable secret has one of these in or near it, so most texts need no further scan. */
 const SUSPECT = /pass|pwd|secret|token|credential|key|密|@/i;
 
-/** Whether a node has a secret, by its name or within its value. */
+/** Whether a znode appears to hold a secret, judging by its name or its value. */
 export const holdsSecret = (name: string, text: string): boolean =>
   (text !== '' && SUSPECT.test(name) && isSecret(name)) || (SUSPECT.test(text) && secretSpans(text).length > 0);
 
 const ENCODED_PARAMETER = /(?<=%3F|%26)([\w.-]{1,200})%3D[^/]*?(?=%26|\/|$)/gi;
 const ENCODED_PASSWORD = /(%3A%2F%2F[\w.-]{0,200}%3A)(?:(?!%2F|%3F)[^/]){1,600}(?=%40)/gi;
 
-/** A path whose names may be percent-encoded addresses, as Dubbo's are, with their tokens and passwords dotted out. */
+/** Masks the passwords and tokens in a path whose segments are percent-encoded URLs, as Dubbo's are. */
 export function pathWithoutSecrets(path: string): string {
   return path
     .replace(ENCODED_PASSWORD, `$1${HIDDEN}`)
     .replace(ENCODED_PARAMETER, (whole, name: string) => (isSecret(name) ? `${name}%3D${HIDDEN}` : whole));
 }
 
-/** The text with its secrets dotted out, as in `db.password=x` or `"apiToken": "x"`. */
+/** Masks the secrets in a text, such as the `x` in `db.password=x` or `"apiToken": "x"`. */
 export function withoutSecrets(text: string): string {
   const spans = secretSpans(text);
   return (

@@ -1,4 +1,4 @@
-/** Why a value cannot be read or written in some form. */
+/** Defines the error for a value that cannot be decoded or encoded. */
 
 export type ValueFault = 'malformed' | 'tooLarge' | 'tooDeep' | 'dictionary' | 'character' | 'notText' | 'unknownLayer';
 
@@ -12,13 +12,13 @@ const SENTENCES: Readonly<Record<ValueFault, (form: string, detail: string) => s
   unknownLayer: (form, detail) => `There is no layer "${form}". There are: ${detail}.`,
 };
 
-/** The only error that this layer throws. */
+/** The only error that value codecs and readers throw. */
 export class ValueError extends Error {
   override readonly name = 'ValueError';
   readonly fault: ValueFault;
-  /** The limit, or the character. */
+  /** The exceeded limit or the unsupported character, depending on `fault`. */
   readonly detail: string;
-  /** The label of the layer, once that is known. */
+  /** The label of the layer that failed. Empty until it is known. */
   readonly form: string;
 
   constructor(fault: ValueFault, detail = '', form = '') {
@@ -29,15 +29,18 @@ export class ValueError extends Error {
   }
 }
 
-/** One for all: recognising is trying and failing, and a stack trace for each try would cost more than the try. */
+/**
+ * One shared instance. Format detection fails many times per value, and capturing a stack trace would cost more than
+ * each attempt.
+ */
 const MALFORMED = new ValueError('malformed');
 
-/** @throws ValueError unless what a format demands holds */
+/** @throws ValueError if the condition is false, which means that the input is malformed. */
 export function wellFormed(holds: boolean): asserts holds {
   if (!holds) throw MALFORMED;
 }
 
-/** The result, or the ValueError in its place. Other errors are bugs, and pass. */
+/** Returns the function's result, or the ValueError that it threw. Other errors are bugs and are rethrown. */
 export function attempt<T>(work: () => T): T | ValueError {
   try {
     return work();
@@ -47,7 +50,7 @@ export function attempt<T>(work: () => T): T | ValueError {
   }
 }
 
-/** The result, or null in place of a ValueError. */
+/** Returns the function's result, or null if it threw a ValueError. */
 export function orNull<T>(work: () => T): T | null {
   const result = attempt(work);
   return result instanceof ValueError ? null : result;

@@ -1,4 +1,4 @@
-/** What a value says, as text, for whoever shows or searches it. */
+/** Converts a stored value to text for display and search. */
 
 import { plainText } from './charsets/unicode.ts';
 import { LAYERS } from './layers.ts';
@@ -7,15 +7,15 @@ import { READERS, readValue, type ReaderName } from './readers.ts';
 
 export interface ValueText {
   readonly opened: OpenedValue;
-  /** Null for bytes that nothing here can read. */
+  /** Null if the value is binary and no reader can decode it. */
   readonly text: string | null;
-  /** Where the text is JSON that a reader has made: it cannot be put back. */
+  /** The binary format reader that produced the text, if any. Such text cannot be written back. */
   readonly reader: ReaderName | null;
-  /** Of the layers and the reader, the outermost first. Empty for plain text. */
+  /** The labels of the layers and the reader, outermost first. Empty for plain text. */
   readonly labels: readonly string[];
 }
 
-/** Takes the layers off and reads what is inside. Never throws. */
+/** Decodes a value's layers and converts the content to text. Never throws. */
 export function valueText(stored: Uint8Array, options: OpenOptions = {}): ValueText {
   const opened = openValue(stored, options);
   const labels = opened.layers.map(({ name }) => LAYERS[name].label);
@@ -26,5 +26,5 @@ export function valueText(stored: Uint8Array, options: OpenOptions = {}): ValueT
     : { opened, ...reading, labels: [...labels, READERS[reading.reader].label] };
 }
 
-/** Labels in one line: `gzip › JSON`. */
+/** Joins layer labels for display, as in `gzip › JSON`. */
 export const chainOf = (labels: readonly string[]): string => labels.join(' › ');

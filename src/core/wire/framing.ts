@@ -1,6 +1,5 @@
 /**
- * Frames of the client port: an int length, which does not count itself, and the payload.
- * In go chunks as the socket gives them; out come whole payloads.
+ * Encodes and decodes the frames of the client protocol. A frame is a 4-byte payload length followed by the payload.
  */
 
 import { NO_BYTES } from '../base/bytes.ts';
@@ -8,12 +7,15 @@ import { WireError } from '../model/errors.ts';
 import type { Codec } from './jute/codec.ts';
 import { JuteWriter } from './jute/jute-writer.ts';
 
-/** What Apache's servers accept unless jute.maxbuffer says otherwise: 0xfffff bytes. */
+/** The default value of jute.maxbuffer, which is the largest payload that Apache's server accepts. */
 export const JUTE_MAX_BUFFER_DEFAULT = 0xfffff;
-/** The most that a length can say. */
+/** The largest value that the length prefix can hold. */
 const FRAME_BYTES_MAX = 0x7fff_ffff;
 
-/** A frame's memory grows up to this much at once: a length is believed only as its bytes arrive. */
+/**
+ * The buffer of a partial frame starts at no more than this size and grows as data arrives, because the declared length
+ * is untrusted.
+ */
 const GROWTH_BYTES = 64 * 1024;
 
 export class FrameDecoder {
@@ -21,39 +23,39 @@ export class FrameDecoder {
   readonly #mayCome: ((bytes: number) => boolean) | null;
   #headLength = 0;
   #head = 0;
-  /** The length of the frame that is being read; -1 while its head is. */
+  /** The payload length of the current frame, or -1 while its length prefix is being read. */
   #need = -1;
   #body: Uint8Array = NO_BYTES;
   #have = 0;
 
   /**
-   * @param limit the longest payload, in bytes, that is taken
-   * @param mayCome asked about each payload when its length is known; false refuses it like one above the limit
+   * @param limit The maximum payload size in bytes.
+   * @param canAccept Called with each payload's length. Returning false rejects the frame as if it exceeded the limit.
    */
   constructor(limit: number = FRAME_BYTES_MAX, mayCome: ((bytes: number) => boolean) | null = null) {
     this.#limit = limit;
     this.#mayCome = mayCome;
   }
 
-  /** Changes the limit for the frames whose length has not been read yet. */
+  /** Changes the limit for all frames whose length has not been read yet. */
   set limit(bytes: number) {
     this.#limit = bytes;
   }
 
-  /** Bytes that were taken and are part of no whole frame yet. */
+  /** The number of received bytes that belong to an incomplete frame. */
   get pendingBytes(): number {
     return this.#headLength + this.#have;
   }
 
   /**
-   * Takes a chunk and hands each payload that it completes to `onFrame`, in order. A payload is a view
-   * of the chunk where it lies within it whole: it must be read or copied before the chunk is reused.
-   * `onFrame` must not push; when it throws, the rest of the chunk is lost.
+   * Processes a chunk and calls `onFrame` for each payload that it completes, in order. A payload may be a view into
+   * the chunk, so it must be read or copied before the chunk is reused. `onFrame` must not call `push`. If it throws,
+   * the rest of the chunk is lost.
    *
-   * @throws WireError when a length is negative or above the limit, or refused
+   * @throws WireError if a length is negative, exceeds the limit or is rejected.
    */
   push(chunk: Uint8Array, onFrame: (payload: Uint8Array) => void): void {
-    // A subclass such as Node's Buffer would lend its own slice(), which does not copy, to every value read from it.
+    // Convert to a plain Uint8Array, because Buffer.slice() does not copy and every decoded value would inherit it.
     const bytes = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
     let at = 0;
     while (at < bytes.length) {
@@ -116,7 +118,7 @@ export class FrameDecoder {
   }
 }
 
-/** A frame made of values: the length and, after it, each value in turn. */
+/** Encodes the parts in order and prefixes them with their total length. */
 export function encodeFrame(...parts: readonly FramePart[]): Uint8Array {
   const writer = new JuteWriter();
   writer.int(0);
@@ -125,15 +127,15 @@ export function encodeFrame(...parts: readonly FramePart[]): Uint8Array {
   return writer.finish();
 }
 
-/** One value of a frame. */
+/** A function that writes one value into a frame. */
 export type FramePart = (writer: JuteWriter) => void;
 
-/** A record as a part of a frame. */
+/** Returns a frame part that encodes the value with the codec. */
 export function part<T>(codec: Codec<T>, value: T): FramePart {
   return (writer) => codec.write(writer, value);
 }
 
-/** Bytes as a part of a frame. */
+/** Returns a frame part that writes the bytes unchanged. */
 export function rawPart(bytes: Uint8Array): FramePart {
   return (writer) => writer.raw(bytes);
 }

@@ -1,44 +1,44 @@
 /**
- * Operations are data: number, records, whether it writes, the permission it needs. The client takes names, numbers and
- * records from here, and the server what it asks of ACLs, what makes a transaction, and what `cons` calls it.
+ * Describes a protocol operation as data. The client uses its name, opcode and records. The server also uses its
+ * required permission, whether it writes, and its label in `cons`.
  */
 
 import type { Perm } from '../model/acl.ts';
 import type { Codec } from './jute/codec.ts';
 
-/** Which node's ACL is asked. */
+/** Whether the permission is checked against the ACL of the znode itself or of its parent. */
 export type PermissionNode = 'node' | 'parent';
 
 export interface Permission {
-  /** Any one of these is enough. */
+  /** Any one of these permissions is sufficient. */
   readonly anyOf: readonly Perm[];
   readonly on: PermissionNode;
 }
 
 export interface Operation<Req = unknown, Res = unknown, Code extends number = number> {
-  /** As in Apache's ZooDefs.OpCode. */
+  /** The name in Apache's ZooDefs.OpCode. */
   readonly name: string;
   readonly code: Code;
-  /** null: the request has no body. */
+  /** The codec of the request body, or null if the request has none. */
   readonly request: Codec<Req> | null;
-  /** null: the reply has no body. */
+  /** The codec of the reply body, or null if the reply has none. */
   readonly response: Codec<Res> | null;
-  /** Whether it makes a transaction. */
+  /** Whether the operation creates a transaction. */
   readonly writes: boolean;
-  /** null: any connection may. */
+  /** The required permission, or null if the operation needs none. */
   readonly permission: Permission | null;
-  /** The release it came with. */
+  /** The ZooKeeper release that introduced the operation. */
   readonly since: string;
-  /** What `cons` calls it (the lastOp of FinalRequestProcessor); `NA` where it has no name there. */
+  /** The short name that `cons` shows (lastOp in FinalRequestProcessor), or `NA` if there is none. */
   readonly label: string;
 }
 
-/** The permissions as bits, any of which is enough; 0 where none is asked for. */
+/** Returns the permissions as a bit mask, of which any one is sufficient. It is 0 if no permission is required. */
 export function permsOf({ permission }: Pick<Operation, 'permission'>): number {
   return permission?.anyOf.reduce((bits, perm) => bits | perm, 0) ?? 0;
 }
 
-/** Keeps the exact types of the records of one operation. */
+/** An identity function that preserves the exact request, response and opcode types of an operation. */
 export function operation<Req, Res, const Code extends number>(
   op: Operation<Req, Res, Code>,
 ): Operation<Req, Res, Code> {

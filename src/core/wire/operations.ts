@@ -1,4 +1,4 @@
-/** All operations of the client port, by code (ZooDefs.OpCode). */
+/** The table of all operations of the client protocol (ZooDefs.OpCode). */
 
 import type { Operation } from './operation.ts';
 import { check } from './operations/check.ts';
@@ -20,7 +20,7 @@ import { setData } from './operations/set-data.ts';
 import { sync } from './operations/sync.ts';
 import { addWatch, checkWatches, removeWatches, setWatches, setWatches2 } from './operations/watches.ts';
 
-/** Every operation that a client may send, and createSession, which it may not. */
+/** Every operation that a client may send, plus the internal createSession. */
 const TABLE = {
   create,
   delete: deleteNode,
@@ -54,10 +54,10 @@ const TABLE = {
   createSession,
 };
 type Table = typeof TABLE;
-/** What only servers say. */
+/** The opcodes that only servers use. */
 const OWN = { error: -1, notification: 0, deleteContainer: 20 } as const;
 
-/** The codes by name (ZooDefs.OpCode). */
+/** The opcodes by name (ZooDefs.OpCode). */
 export const Op = {
   ...(Object.fromEntries(Object.entries(TABLE).map(([name, { code }]) => [name, code])) as {
     readonly [Name in keyof Table]: Table[Name]['code'];
@@ -65,17 +65,16 @@ export const Op = {
   ...OWN,
 };
 
-/** By code. */
 export const OPERATIONS: ReadonlyMap<number, Operation> = new Map(
   (Object.values(TABLE) as unknown as Operation[]).map((op) => [op.code, op]),
 );
 
-/** The operation's name, or `op<code>` for one that is not known here. */
+/** Returns the operation's name, or `op<code>` for an unknown opcode. */
 export function operationName(code: number): string {
   return OPERATIONS.get(code)?.name ?? `op${code}`;
 }
 
-/** What `cons` calls it; `NA` for what has no name there. */
+/** Returns the short name that `cons` shows for the opcode, or `NA` if there is none. */
 export function operationLabel(code: number): string {
   return OPERATIONS.get(code)?.label ?? 'NA';
 }

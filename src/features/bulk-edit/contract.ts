@@ -1,4 +1,7 @@
-/** One change to many nodes: they are read, the view shows each difference, and what was shown is written. */
+/**
+ * Defines the calls for bulk edits. The UI reads the znodes, previews each change, and then writes exactly what it
+ * previewed.
+ */
 
 import * as v from 'valibot';
 import { command } from '../../app/contract/define.ts';
@@ -6,7 +9,7 @@ import { NodeValue } from '../../app/contract/nodes.ts';
 import { AclShape, Count, Data, FailureShape, Id64, StatShape, Version, ZPath } from '../../app/contract/shapes.ts';
 
 export const MANY_NODES_MAX = 5_000;
-/** Of the values that are read for one change. */
+/** The maximum total size of the values that one bulk edit reads. */
 export const MANY_BYTES_MAX = 16 * 1024 * 1024;
 
 const upToMany = <S extends v.GenericSchema>(each: S) =>
@@ -15,12 +18,12 @@ const upToMany = <S extends v.GenericSchema>(each: S) =>
 export const OneOfMany = v.variant('kind', [
   v.object({ kind: v.literal('value'), path: ZPath, stat: StatShape, data: Data }),
   v.object({ kind: v.literal('acl'), path: ZPath, stat: StatShape, acl: v.array(AclShape) }),
-  /** beyond: MANY_BYTES_MAX were read before it. */
+  /** `beyond` means that the znode was not read because MAX_BULK_EDIT_BYTES had been reached. */
   v.object({ kind: v.picklist(['gone', 'denied', 'beyond']), path: ZPath }),
 ]);
 export type OneOfMany = v.InferOutput<typeof OneOfMany>;
 
-/** A new value, and the node that it was made for. */
+/** A new value, with the version and identity of the znode that the user previewed. */
 const ValueChange = v.object({
   path: ZPath,
   data: Data,
@@ -32,13 +35,16 @@ export type ValueChange = v.InferOutput<typeof ValueChange>;
 export const ValuesOutcome = v.object({
   /** How many changes were written. They are the first ones of the request. */
   written: Count,
-  /** What History has of it stands under this path. */
+  /** The path under which History lists this operation. */
   path: ZPath,
-  /** Somebody else changed these (`current` null: deleted) since they were shown: they, and all that was to be written with them, were left. */
+  /**
+   * The znodes that another client changed after the preview. `current` is null for a deleted znode. These znodes and
+   * the rest of their transaction were not written.
+   */
   changed: v.array(v.object({ path: ZPath, current: v.nullable(NodeValue) })),
-  /** The node for which the server refused a transaction: it, and all that was to be written with it, was left. */
+  /** The error for the znode that made the server reject a transaction. Nothing in that transaction was written. */
   refused: v.optional(FailureShape),
-  /** What ended the operation early, such as a lost connection. */
+  /** The error that ended the operation early, such as a lost connection. */
   stopped: v.optional(FailureShape),
   /** The znodes of a transaction whose reply was lost and whose result could not be determined. */
   unconfirmed: v.optional(v.array(ZPath)),
@@ -46,15 +52,18 @@ export const ValuesOutcome = v.object({
 export type ValuesOutcome = v.InferOutput<typeof ValuesOutcome>;
 
 export const manyCommands = {
-  /** One request for each node, a few at a time. `identities` of the session, as in `acl.read`. Cancellable. */
+  /**
+   * Reads the value or ACL of each znode with limited concurrency. `identities` is the same as in `acl.read`. The call
+   * can be cancelled.
+   */
   'bulkEdit.read': command(
     'read',
     v.object({ connectionId: v.string(), paths: upToMany(ZPath), part: v.picklist(['value', 'acl']) }),
     v.object({ nodes: v.array(OneOfMany), identities: v.nullable(v.array(v.string())) }),
   ),
   /**
-   * Writes all in one transaction, or in several where they are too large for one. Each carries the version that was shown, and
-   * is kept in History before; there they are one operation.
+   * Writes the values in one transaction, or in several if they are too large for one. Each write uses the previewed
+   * version. The old values are first recorded in History as one operation.
    */
   'bulkEdit.writeValues': command(
     'write',
@@ -62,8 +71,9 @@ export const manyCommands = {
     ValuesOutcome,
   ),
   /**
-   * Gives all one ACL, as one operation of History. A `multi` cannot hold `setACL`: nothing is written when one of them is not
-   * as it was shown, and one that is refused after that is left while the others are written.
+   * Sets one ACL on all the znodes, as one History operation. The change is not atomic, because a multi cannot contain
+   * setACL. Nothing is written if any znode has changed since the preview. If the server then refuses one znode, the
+   * others are still written.
    */
   'bulkEdit.writeAcl': command(
     'write',

@@ -1,4 +1,7 @@
-/** ZooKeeper beside its neighbours, for those who learn: four protocols on three machines, and three kinds of lock. */
+/**
+ * Defines the teaching comparisons of ZooKeeper with alternatives: four commit protocols on three machines, and three
+ * lock implementations.
+ */
 
 import * as v from 'valibot';
 import { command } from '../../app/contract/define.ts';
@@ -7,11 +10,11 @@ import { Count } from '../../app/contract/shapes.ts';
 export const PROTOCOL_NAMES = ['twoPhase', 'threePhase', 'paxos', 'zab'] as const;
 export type ProtocolName = (typeof PROTOCOL_NAMES)[number];
 
-/** What befalls the machine that leads. Later it comes back. */
+/** The fault that is injected into the leader. The leader recovers later in the run. */
 export const ProtocolFault = v.picklist(['killed', 'cut', 'none']);
 export type ProtocolFault = v.InferOutput<typeof ProtocolFault>;
 
-/** Of the one write: whether it counts. */
+/** The outcome of the single write that a run simulates. */
 const Decision = v.picklist(['commit', 'abort']);
 export type ProtocolDecision = v.InferOutput<typeof Decision>;
 
@@ -29,7 +32,7 @@ const Happening = v.picklist([
 ]);
 export type ProtocolHappening = v.InferOutput<typeof Happening>;
 
-/** Machines are 1 to 3. */
+/** A message or a local event in a simulated run. Machines are numbered 1 to 3. */
 export const ProtocolStep = v.variant('kind', [
   v.object({ kind: v.literal('message'), from: Count, to: Count, label: v.string(), lost: v.boolean() }),
   v.object({ kind: v.literal('happening'), machine: Count, what: Happening }),
@@ -37,15 +40,18 @@ export const ProtocolStep = v.variant('kind', [
 export type ProtocolStep = v.InferOutput<typeof ProtocolStep>;
 
 export const ProtocolRun = v.object({
-  /** The fault came after so many acts of the leader, out of `moments`. */
+  /** The number of actions that the leader performed before the fault. `moments` is the total number of its actions. */
   moment: Count,
   moments: Count,
   worstMoment: Count,
   steps: v.array(ProtocolStep),
-  /** Of each machine while the leader is away, and at the end; null: undecided. */
+  /**
+   * Each machine's decision while the leader is unavailable. `finally` holds the decisions at the end. Null means
+   * undecided.
+   */
   meanwhile: v.array(v.nullable(Decision)),
   finally: v.array(v.nullable(Decision)),
-  /** Those of the others that can do nothing until the leader is back. */
+  /** The machines that cannot make progress until the leader recovers. */
   blocked: v.array(Count),
   verdict: v.picklist(['disagrees', 'blocks', 'dropped', 'kept']),
 });
@@ -54,21 +60,27 @@ export type ProtocolRun = v.InferOutput<typeof ProtocolRun>;
 export const LockKind = v.picklist(['table', 'redis', 'zookeeper']);
 export type LockKind = v.InferOutput<typeof LockKind>;
 
-/** What befalls the holder: it dies, it works longer than the lease, or it stands still that long. */
+/**
+ * The fault that is injected into the lock holder: it crashes, works for longer than its lease, or pauses for that
+ * long.
+ */
 export const HolderFate = v.picklist(['dies', 'slow', 'paused']);
 export type HolderFate = v.InferOutput<typeof HolderFate>;
 
-/** Times are ms since the holder got the lock; null: it has not happened. */
+/**
+ * The result for one lock implementation. Times are in ms since the holder acquired the lock, and are null until the
+ * event occurs.
+ */
 export const LockTrial = v.object({
   kind: LockKind,
-  /** Name and version of what ran; null for a model. */
+  /** The name and version of the program that ran, or null if it was simulated. */
   program: v.nullable(v.string()),
-  /** Requests of the one who waits. */
+  /** The number of requests that the waiting client sent. */
   requests: Count,
   enteredMs: v.nullable(v.number()),
-  /** The holder went on with its work, believing to hold the lock, while the other one had it. */
+  /** Whether the first holder kept working as if it held the lock after the second client had acquired it. */
   twoHolders: v.boolean(),
-  /** The holder was told that it has lost the lock. */
+  /** Whether the first holder was notified that it had lost the lock. */
   holderTold: v.boolean(),
 });
 export type LockTrial = v.InferOutput<typeof LockTrial>;
@@ -83,13 +95,19 @@ export const LockRace = v.object({
 export type LockRace = v.InferOutput<typeof LockRace>;
 
 export const comparisonCommands = {
-  /** `moment` null: the worst one, found by trying all. */
+  /**
+   * Simulates a protocol with a fault at `moment`. If `moment` is null, tries every moment and returns the worst
+   * outcome.
+   */
   'comparisons.protocol': command(
     'read',
     v.object({ protocol: v.picklist(PROTOCOL_NAMES), fault: ProtocolFault, moment: v.nullable(Count) }),
     ProtocolRun,
   ),
-  /** Takes some seconds, on a local ensemble; told by `comparisons.race` meanwhile. Cancellable. */
+  /**
+   * Runs the lock comparison on a local ensemble, which takes several seconds. Emits `comparisons.race` and can be
+   * cancelled.
+   */
   'comparisons.locks': command(
     'write',
     v.object({ connectionId: v.string(), raceId: v.string(), fate: HolderFate }),

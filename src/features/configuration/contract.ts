@@ -1,37 +1,42 @@
-/** Settings that teams keep in nodes: all values below a path at once. They are written as any many (many.ts). */
+/**
+ * Defines the call that reads application configuration: all znode values below a path. Changes are written with the
+ * bulk edit calls.
+ */
 
 import * as v from 'valibot';
 import { command } from '../../app/contract/define.ts';
 import { Count, Data, StatShape, ZPath } from '../../app/contract/shapes.ts';
 
-/** A node with a value, or without children. */
+/** A configuration znode, which is any znode that has a value or has no children. */
 export const Setting = v.object({
   path: ZPath,
-  /** Null where it is not shown to this session. */
+  /** Null if this session is not allowed to see the Stat. */
   stat: v.nullable(StatShape),
   value: v.variant('kind', [
     v.object({ kind: v.literal('read'), data: Data }),
-    /** long: not read, its length says enough; denied: not to be read by this session. */
+    /** The value was not read, because it is too large (`long`) or this session lacks permission (`denied`). */
     v.object({ kind: v.picklist(['long', 'denied']) }),
   ]),
 });
 export type Setting = v.InferOutput<typeof Setting>;
 
 export const SettingsReport = v.object({
-  /** In no order. */
+  /** The entries, in no particular order. */
   settings: v.array(Setting),
-  /** Nodes that were looked at, those without a value among them. */
+  /** The number of znodes visited, including those without a value. */
   nodes: Count,
   requests: Count,
-  /** Whether it stopped at its bound, and there are more. */
+  /** Whether the scan stopped at `nodesMax` before it had visited every znode. */
   more: v.boolean(),
-  /** Wall clock, ms. */
+  /** The time of the scan, in Unix ms. */
   atMs: v.number(),
 });
 export type SettingsReport = v.InferOutput<typeof SettingsReport>;
 
 export const configurationCommands = {
-  /** Two requests for each node below the path, a few at a time. Cancellable. */
+  /**
+   * Reads every znode below the path, with two requests per znode and limited concurrency. The call can be cancelled.
+   */
   'configuration.read': command(
     'read',
     v.object({ connectionId: v.string(), path: ZPath, nodesMax: v.pipe(Count, v.maxValue(20_000)) }),

@@ -1,13 +1,13 @@
-/** The console in the window: lines go in, and what they print comes as events. */
+/** Defines the calls of the UI console. The UI sends command lines and receives their output as events. */
 
 import * as v from 'valibot';
 import { command } from '../../app/contract/define.ts';
 import { Count } from '../../app/contract/shapes.ts';
 
-/** Characters of what is typed or pasted at once. */
+/** The maximum number of characters in one typed or pasted input. */
 export const CONSOLE_INPUT_MAX = 2_000_000;
 
-/** A piece of a line; one with a path opens that node. */
+/** A segment of an output line. A segment with a `path` is a link to that znode. */
 export const ConsolePart = v.object({
   text: v.string(),
   path: v.optional(v.string()),
@@ -21,22 +21,25 @@ export const ConsoleLine = v.object({
 });
 export type ConsoleLine = v.InferOutput<typeof ConsoleLine>;
 
-/** What may stand in the place of the last word, which begins at `start`. */
+/** The completions for the last word of the input, which begins at offset `start`. */
 export const ConsoleOffers = v.object({ start: Count, words: v.array(v.string()) });
 export type ConsoleOffers = v.InferOutput<typeof ConsoleOffers>;
 
-/** Of lines that are shown, counted by `lineWeight`; older ones go. */
+/** The maximum number of output lines shown, weighted by `estimateConsoleLineCost`. Older lines are dropped. */
 export const CONSOLE_LINES_MAX = 2_000;
-/** What a line costs the window, in short lines. */
+/** Estimates the cost of rendering a line, as an equivalent number of short lines. */
 export const lineWeight = ({ parts }: ConsoleLine): number =>
   Math.ceil(parts.reduce((sum, { text }) => sum + 20 + text.length, 1) / 200);
 
-/** The view chooses the id; the console lives until that view goes, or its connection is closed. */
+/** The UI chooses `consoleId`. The console exists until that UI disconnects or the connection is closed. */
 const of = { consoleId: v.pipe(v.string(), v.maxLength(100)), connectionId: v.string() };
 const Input = v.pipe(v.string(), v.maxLength(CONSOLE_INPUT_MAX));
 
 export const consoleCommands = {
-  /** Whether it writes depends on the text: the console itself refuses that on a read-only connection. Cancellable. */
+  /**
+   * Runs the input and can be cancelled. Only the input determines whether the call writes, so the console itself
+   * rejects writes on a read-only connection.
+   */
   'console.run': command(
     'admin',
     v.object({ ...of, text: Input, language: v.picklist(['en', 'zh-CN']) }),
@@ -44,12 +47,12 @@ export const consoleCommands = {
   ),
   'console.answer': command('admin', v.object({ ...of, answer: Input }), v.null()),
   'console.complete': command('read', v.object({ ...of, text: Input }), ConsoleOffers),
-  /** What was typed on this connection, oldest first. */
+  /** Returns the command history of this connection, oldest first. */
   'console.history': command('read', v.object(of), v.array(v.string())),
 };
 
 export const consoleEvents = {
-  /** `dropped`: lines before these that were too many to be shown. */
+  /** Delivers new output. `dropped` is the number of earlier lines that were discarded because of the line limit. */
   'console.output': v.object({
     consoleId: v.string(),
     cleared: v.boolean(),

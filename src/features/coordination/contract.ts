@@ -1,4 +1,7 @@
-/** Locks, elections, semaphores, queues, groups and services that clients keep in nodes: who has them, and who waits. */
+/**
+ * Defines the calls that detect coordination recipes (locks, elections, semaphores, queues, groups and services) and
+ * report their holders and waiters.
+ */
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
@@ -7,35 +10,41 @@ import { Finding } from '../../app/contract/finding.ts';
 import { ConnectionListGap } from '../sessions/contract.ts';
 import { ConnectionRef, Count, Id64, ZPath } from '../../app/contract/shapes.ts';
 
-/** One that takes part, by its node. What no server tells is null. */
+/** A client that takes part in a recipe, identified by its znode. A field is null if no server reports it. */
 export const Participant = v.object({
   node: ZPath,
-  /** The session that the node goes with. */
+  /** The session that owns the znode. */
   session: v.nullable(Id64),
-  /** Its node is persistent, and stays whoever lives. */
+  /** Whether the znode is persistent, and so outlives the client that created it. */
   lasting: v.nullable(v.boolean()),
-  /** Of the client, `host:port`. */
+  /** The client's address, as `host:port`. */
   address: v.nullable(v.string()),
-  /** The server that it is connected to. */
+  /** The server to which the client is connected. */
   server: v.nullable(v.string()),
   connected: v.nullable(v.boolean()),
-  /** When its session ends if it stays silent, wall clock, ms. */
+  /** The time at which the session expires unless the client sends a heartbeat, in Unix ms. */
   expiresAtMs: v.nullable(v.number()),
-  /** What its node says of it. */
+  /** The client's name, as recorded in its znode. */
   who: v.nullable(v.string()),
-  /** When it made its node, wall clock of the servers, ms. A holder has waited and held since. Null where it is not known. */
+  /**
+   * The znode's creation time by the servers' clock, in Unix ms, or null if unknown. For a holder, the time since then
+   * includes its wait.
+   */
   sinceMs: v.nullable(v.number()),
-  /** Of a lock that readers share. */
+  /** The requested mode, for a read-write lock. */
   mode: v.nullable(v.picklist(['read', 'write'])),
-  /** Of a service: where it is offered, and what the instance says of itself. Of a table of names: the name as `id`, and its addresses. */
+  /**
+   * The address and metadata of a service instance. For an entry in a name table, `id` is the name and `address` holds
+   * its addresses.
+   */
   instance: v.nullable(
     v.object({
       id: v.string(),
       address: v.string(),
-      /** False: it takes no requests just now. */
+      /** Whether the instance currently accepts requests. */
       enabled: v.boolean(),
       says: v.array(v.object({ name: v.string(), value: v.string() })),
-      /** The framework that registered it through Curator. */
+      /** The framework that registered the instance through Curator. */
       framework: v.optional(v.picklist(['Spring Cloud', 'Dubbo'])),
     }),
   ),
@@ -62,30 +71,30 @@ export const Coordination = v.object({
   confidence: v.picklist(CONFIDENCE_LEVELS),
   /** The product that owns these znodes. Only its lens judges them and recommends changes. */
   product: v.nullable(v.object({ lens: v.string(), name: v.string(), root: ZPath })),
-  /** The class or product that names nodes so; null: many do. */
+  /** The class or product that uses this naming pattern, or null if the pattern is common to many. */
   madeBy: v.nullable(v.string()),
-  /** Those who have it, lead, take part or offer it; the first of them where there are more than were asked for. */
+  /** The lock holders, leaders, group members or service providers. The list may be truncated; see `holdersTotal`. */
   holders: v.array(Participant),
   holdersTotal: Count,
-  /** In the order in which they get it, of a service its consumers; the first of them where there are more than were asked for. */
+  /** The waiters in queue order, or the consumers of a service. The list may be truncated; see `waitingTotal`. */
   waiting: v.array(Participant),
   waitingTotal: Count,
-  /** How many may have it at once; null: the nodes do not tell. */
+  /** The maximum number of concurrent holders, or null if the znodes do not show it. */
   limit: v.nullable(Count),
-  /** It ends by itself then, wall clock, ms. */
+  /** The time at which the lease expires, in Unix ms. */
   untilMs: v.nullable(v.number()),
-  /** How long one has it on average, by the nodes that were ever made there; null before there were ten. */
+  /** The average hold time, estimated from the number of znodes ever created here. Null until ten have been created. */
   usualMs: v.nullable(v.number()),
-  /** Of a sequence: the number that its next node gets. */
+  /** The number that the next sequential znode will get. Present only for a sequence. */
   nextNumber: v.optional(Count),
-  /** Of a Dubbo interface, whose `holders` are only the providers that registered a URL. */
+  /** Present only for a Dubbo interface. Its `holders` are only the providers that registered a URL. */
   dubbo: v.optional(
     v.object({
-      /** The running applications that are mapped to it. */
+      /** The running applications that are mapped to the interface. */
       applications: v.array(v.string()),
-      /** The number of their instances. Null if it could not be read. */
+      /** The number of instances of these applications, or null if it could not be read. */
       instances: v.nullable(Count),
-      /** Whether these instances are known to export it. */
+      /** The confidence that these instances export the interface. */
       exportConfidence: v.picklist(CONFIDENCE_LEVELS),
       /** True if no rules, further instances or mixed protocols affect which provider gets a call. */
       hasPlainRouting: v.boolean(),
@@ -97,12 +106,15 @@ export type Coordination = v.InferOutput<typeof Coordination>;
 export const CoordinationReport = v.object({
   found: v.array(Coordination),
   findings: v.array(Finding),
-  /** Below which paths it looked. */
+  /** The roots of the subtrees that were searched. */
   places: v.array(ZPath),
-  /** Nodes that this session may not read. */
+  /** The znodes that this session is not allowed to read. */
   unreadable: v.array(ZPath),
   unreadableTotal: Count,
-  /** The line of zoo.cfg by which servers would tell where holders are and whether they live; null where nothing is missing. */
+  /**
+   * The zoo.cfg line that would let the servers report the holders' addresses and connection state. Null if no setting
+   * is missing.
+   */
   setting: v.nullable(v.string()),
   /** Why it is unknown whether some participants are connected. */
   gap: v.nullable(ConnectionListGap),
@@ -113,29 +125,35 @@ export const CoordinationReport = v.object({
    * - `partial`: neither, so any recipe outside `places` may be missing.
    */
   coverage: v.nullable(v.picklist(['tree', 'ephemerals', 'partial'])),
-  /** Requests that it took. */
+  /** The number of requests that the search sent. */
   requests: Count,
-  /** Whether it stopped at its bound, and there may be more. */
+  /** Whether the search stopped at its request limit, so that other recipes may exist. */
   more: v.boolean(),
-  /** Wall clock, ms. */
+  /** The time of the report, in Unix ms. */
   atMs: v.number(),
 });
 export type CoordinationReport = v.InferOutput<typeof CoordinationReport>;
 
 export const coordinationCommands = {
-  /** Searches below `path`, or else the well-known paths, `also` and as much of the tree as fits into 1,000 requests. */
+  /**
+   * Searches below `path`. If `path` is null, searches the well-known paths, the paths in `also`, and as much of the
+   * tree as 1,000 requests allow.
+   */
   'coordination.find': command(
     'read',
     v.object({ connectionId: v.string(), path: v.nullable(ZPath), also: v.optional(v.array(ZPath)) }),
     CoordinationReport,
   ),
-  /** One of them, with all who wait up to a thousand. `watch`: `tree.stale` tells when its nodes come and go. Null: there is none. */
+  /**
+   * Reads one recipe with up to 1,000 waiters, or returns null if there is none at `path`. With `watch`, `tree.stale`
+   * is emitted when its znodes are created or deleted.
+   */
   'coordination.read': command(
     'read',
     v.object({ connectionId: v.string(), path: ZPath, watch: v.boolean() }),
     v.nullable(CoordinationReport),
   ),
-  /** Goes through every node below a path, in sessions of its own; progress by `coordination.progress`. Cancellable. */
+  /** Scans every znode below a path in separate sessions. Emits `coordination.progress` and can be cancelled. */
   'coordination.search': command(
     'read',
     v.object({

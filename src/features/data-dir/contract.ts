@@ -1,4 +1,7 @@
-/** A server's snapshots and logs, opened as a source: its moments, its changes, its health, and how things are put back. */
+/**
+ * Defines the calls for an open data directory (a server's snapshots and transaction logs). They browse points in time,
+ * list transactions, check the files and restore znodes.
+ */
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
@@ -21,9 +24,9 @@ export const CHANGE_KINDS = [
 export type ChangeKind = (typeof CHANGE_KINDS)[number];
 const Kind = v.picklist(CHANGE_KINDS);
 
-/** Which changes: all that is given must hold. Bounds belong to the range. */
+/** A filter for logged transactions. Every field that is present must match, and all bounds are inclusive. */
 export const ChangeQuery = v.object({
-  /** With all below it, unless `exact`. */
+  /** Matches this znode and, unless `exact` is set, its descendants. */
   path: v.optional(ZPath),
   exact: v.optional(v.boolean()),
   session: v.optional(Id64),
@@ -37,7 +40,7 @@ export type ChangeQuery = v.InferOutput<typeof ChangeQuery>;
 
 const header = { zxid: Id64, atMs: v.number(), session: Id64 };
 
-/** One transaction, with the first of its parts that fit. */
+/** One transaction, with the first few of its operations that match the query. */
 export const LoggedChange = v.object({
   ...header,
   multi: v.boolean(),
@@ -46,7 +49,7 @@ export const LoggedChange = v.object({
 });
 export type LoggedChange = v.InferOutput<typeof LoggedChange>;
 
-/** What one session deleted at or below `path` without a pause. */
+/** An uninterrupted series of deletions by one session, at or below `path`. */
 export const DeletionRun = v.object({
   session: Id64,
   path: v.string(),
@@ -58,7 +61,7 @@ export const DeletionRun = v.object({
 });
 export type DeletionRun = v.InferOutput<typeof DeletionRun>;
 
-/** Transactions without a hole between them. */
+/** A range of consecutive transactions with no gaps. */
 export const LogSpan = v.object({
   firstZxid: Id64,
   lastZxid: Id64,
@@ -70,9 +73,9 @@ export type LogSpan = v.InferOutput<typeof LogSpan>;
 
 export const LogSummary = v.object({
   spans: v.array(LogSpan),
-  /** The largest first. */
+  /** The bursts of deletions, largest first. */
   deletions: v.array(DeletionRun),
-  /** When an epoch began. */
+  /** The start time of each epoch. */
   electionsMs: v.array(v.number()),
 });
 export type LogSummary = v.InferOutput<typeof LogSummary>;
@@ -83,25 +86,31 @@ export type TimeBar = v.InferOutput<typeof TimeBar>;
 export const LifeEvent = v.object({
   ...header,
   kind: Kind,
-  /** Of a JSON object: the fields that changed. */
+  /** The fields that changed, if the value is a JSON object. */
   fields: v.array(v.string()),
   deletion: v.nullable(DeletionRun),
 });
 export type LifeEvent = v.InferOutput<typeof LifeEvent>;
 
-/** Who a session was. Each is null where nothing tells. */
+/** The client behind a session in the logs. A field is null if no source records it. */
 export const PastSession = v.object({
   session: Id64,
   address: v.nullable(v.string()),
   who: v.nullable(v.string()),
-  /** An audit log or server log; the app, which saw it connected; one of its ephemeral nodes. */
+  /**
+   * The source of the identity: an audit or server log (`log`), this app's record of the live connection (`seen`), or
+   * one of the session's ephemeral znodes (`node`).
+   */
   toldBy: v.nullable(v.picklist(['log', 'seen', 'node'])),
   openedMs: v.nullable(v.number()),
   closedMs: v.nullable(v.number()),
 });
 export type PastSession = v.InferOutput<typeof PastSession>;
 
-/** What a session did to nodes, by kind, each at or below `path`. `more`: only its newest changes were counted. */
+/**
+ * The number of changes that a session made, by kind, each with the path that contains them all. `more` means that only
+ * its newest changes were counted.
+ */
 export const SessionTally = v.object({
   kinds: v.array(v.object({ kind: Kind, count: Count, path: v.string() })),
   more: v.boolean(),
@@ -115,7 +124,7 @@ const Confidence = v.picklist(CONFIDENCE_LEVELS);
 export const SkippedFile = v.object({
   name: v.string(),
   reason: v.picklist(keysOf(SKIP_REASONS)),
-  /** The log that it duplicates or contradicts; otherwise empty. */
+  /** The log that this file duplicates or contradicts. Empty for any other reason. */
   other: v.string(),
   confidence: Confidence,
 });
@@ -123,12 +132,12 @@ export type SkippedFile = v.InferOutput<typeof SkippedFile>;
 
 export const FileProblem = v.object({
   code: v.picklist(Object.values(FILE_PROBLEMS).map(({ code }) => code)),
-  /** More specific than `code`. */
+  /** The cause of the problem, which is more specific than `code`. */
   reason: v.picklist(keysOf(FILE_PROBLEMS)),
   confidence: Confidence,
-  /** Of a record that is too large. */
+  /** The size of the record, if the problem is an oversized record. */
   bytes: v.optional(Count),
-  /** A server does not start because of it, or starts without some changes. */
+  /** Whether the problem prevents a server from starting, or makes it start with transactions missing. */
   fatal: v.boolean(),
   file: v.string(),
   detail: v.string(),
@@ -144,19 +153,19 @@ export const Inspection = v.object({
       sound: v.boolean(),
       firstZxid: Id64,
       lastZxid: v.nullable(Id64),
-      /** Nodes of a snapshot, transactions of a log. */
+      /** The number of znodes in a snapshot, or of transactions in a log. */
       count: Count,
     }),
   ),
   problems: v.array(FileProblem),
-  /** False also if a server starts with changes missing. */
+  /** Whether a server would start from these files without losing transactions. */
   starts: v.boolean(),
-  /** Of `starts`. It is `unknown` if only some of the server's files may have been opened. */
+  /** The confidence in `starts`. It is `unknown` if only some of the server's files may have been opened. */
   confidence: Confidence,
-  /** Those that can lose data are listed only for a confirmed problem. */
+  /** The suggested remedies. A remedy that can lose data is listed only for a confirmed problem. */
   remedies: v.array(v.picklist(keysOf(REMEDIES))),
   skipped: v.array(SkippedFile),
-  /** The last whole state, and how many readable transactions come after it; null where there is none. */
+  /** The last consistent state, or null if there is none. `lost` counts the readable transactions that follow it. */
   whole: v.nullable(v.object({ zxid: Id64, atMs: v.number(), nodes: Count, lost: Count })),
 });
 export type Inspection = v.InferOutput<typeof Inspection>;
@@ -165,7 +174,7 @@ export const MomentWish = v.variant('to', [
   v.object({ to: v.literal('newest') }),
   v.object({ to: v.literal('zxid'), zxid: Id64 }),
   v.object({ to: v.literal('time'), atMs: v.number() }),
-  /** One change, of all or of one node. */
+  /** Moves by one transaction. With `path`, only transactions that change that znode count. */
   v.object({ to: v.literal('step'), back: v.boolean(), path: v.optional(ZPath) }),
 ]);
 export type MomentWish = v.InferOutput<typeof MomentWish>;
@@ -179,25 +188,30 @@ export type PutBackWish = v.InferOutput<typeof PutBackWish>;
 const of = { connectionId: v.string() };
 
 export const dataDirCommands = {
-  /** Indexes every log that is new, told by `dataDir.progress`. */
+  /** Summarizes the logs. Any log that is not yet indexed is indexed first, which emits `dataDir.progress`. */
   'dataDir.summary': command('read', ConnectionRef, LogSummary),
   'dataDir.skipped': command('read', ConnectionRef, v.array(SkippedFile)),
   'dataDir.bars': command('read', v.object({ ...of, sinceMs: v.number(), untilMs: v.number() }), v.array(TimeBar)),
-  /** The new moment is told by `connections.changed`. False: there is no further step. */
+  /**
+   * Moves to another point in time and emits `connections.changed`. Returns false if there is no further transaction to
+   * step to.
+   */
   'dataDir.move': command('read', v.object({ ...of, wish: MomentWish }), v.boolean()),
-  /** One page, the newest first. */
+  /** Returns one page of the matching transactions, newest first. */
   'dataDir.changes': command(
     'read',
     v.object({ ...of, query: ChangeQuery }),
     v.object({ changes: v.array(LoggedChange), more: v.boolean() }),
   ),
-  /** One page, the newest first. */
+  /** Returns one page of a znode's history, newest first. */
   'dataDir.life': command(
     'read',
     v.object({ ...of, path: ZPath, lastZxid: v.optional(Id64) }),
     v.object({ events: v.array(LifeEvent), more: v.boolean() }),
   ),
-  /** A node around a transaction; null where it is not there, or not known. */
+  /**
+   * Returns a znode before and after a transaction. A side is null if the znode did not exist or its state is unknown.
+   */
   'dataDir.difference': command(
     'read',
     v.object({ ...of, path: ZPath, zxid: Id64 }),
@@ -206,16 +220,16 @@ export const dataDirCommands = {
   'dataDir.session': command('read', v.object({ ...of, session: Id64 }), PastSession),
   'dataDir.tally': command('read', v.object({ ...of, session: Id64 }), SessionTally),
   'dataDir.inspect': command('read', ConnectionRef, Inspection),
-  /** The job that would put it back into the ensemble of `targetId`. */
+  /** Plans the job that restores the requested znodes to the ensemble of connection `targetId`. */
   'dataDir.planPutBack': command('read', v.object({ ...of, targetId: v.string(), wish: PutBackWish }), WriteWork),
-  /** Writes the last whole state into a folder that is new or empty. */
+  /** Writes the last consistent state to a new or empty folder. */
   'dataDir.repair': command('admin', v.object({ ...of, folder: v.string() }), v.null()),
-  /** Starts a local server on the moment that is shown. */
+  /** Starts a local server with the tree at the current point in time. */
   'dataDir.startLocal': command('admin', ConnectionRef, v.object({ profileId: v.string() })),
 };
 
 export const dataDirEvents = {
-  /** `part`: of the logs that are indexed, 0 to 1. */
+  /** Reports the progress of indexing the logs. `part` is a fraction from 0 to 1. */
   'dataDir.progress': v.object({ ...of, part: v.number() }),
 };
 

@@ -1,4 +1,4 @@
-/** An ensemble's health over time: its figures, its alarms, the rules behind them, and the check-up. */
+/** Defines the calls for health monitoring: metrics over time, alerts, alert rules and the health check. */
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
@@ -6,21 +6,24 @@ import { command } from '../../app/contract/define.ts';
 import { Finding } from '../../app/contract/finding.ts';
 import { Count } from '../../app/contract/shapes.ts';
 
-/** A finding about servers, or with none about the whole ensemble. The facts `value` and `limit` are in the fact `unit`. */
+/**
+ * A finding about the listed servers, or about the whole ensemble if `servers` is empty. `facts.unit` is the unit of
+ * `facts.value` and `facts.limit`.
+ */
 export const HealthFinding = v.object({
   ...v.pick(Finding, ['code', 'tone', 'confidence', 'facts', 'paths']).entries,
   servers: v.array(v.string()),
 });
 export type HealthFinding = v.InferOutput<typeof HealthFinding>;
 
-/** A finding that has lasted as long as its rule asks. */
+/** A finding that has persisted for the duration that its rule requires. */
 export const Alarm = v.object({
   ...HealthFinding.entries,
-  /** The same for as long as it lasts. */
+  /** Identifies the alert for as long as it is firing. */
   key: v.string(),
   rule: v.string(),
   sinceMs: v.number(),
-  /** Nobody is told of it until then. */
+  /** The alert is silenced until this time, so no notifications are sent. */
   silentUntilMs: v.nullable(v.number()),
 });
 export type Alarm = v.InferOutput<typeof Alarm>;
@@ -28,13 +31,13 @@ export type Alarm = v.InferOutput<typeof Alarm>;
 export const AlarmNews = v.object({ state: v.picklist(['firing', 'resolved']), atMs: v.number(), alarm: Alarm });
 export type AlarmNews = v.InferOutput<typeof AlarmNews>;
 
-/** Events that older releases stored have no confidence. Their evidence was not checked, so they open as inferred. */
+/** Events stored by older releases have no confidence. Their evidence was not checked, so they load as `inferred`. */
 const StoredFinding = v.object({
   ...HealthFinding.entries,
   confidence: v.optional(v.picklist(CONFIDENCE_LEVELS), 'inferred'),
 });
 
-/** Something that happened, on the same time as the figures. */
+/** An event that is shown on the same time axis as the metrics. */
 export const HealthEvent = v.variant('kind', [
   v.object({ kind: v.picklist(['down', 'back', 'rejoined']), atMs: v.number(), server: v.string() }),
   v.object({ kind: v.literal('election'), atMs: v.number(), server: v.string(), leaderlessMs: v.nullable(v.number()) }),
@@ -48,16 +51,19 @@ export const HealthEvent = v.variant('kind', [
 ]);
 export type HealthEvent = v.InferOutput<typeof HealthEvent>;
 
-/** The figures between two moments. */
+/** The metrics and events in a time range. */
 export const HealthSpan = v.object({
   fromMs: v.number(),
   toMs: v.number(),
   servers: v.array(v.string()),
-  /** `joined`: there is no gap in the readings before it. `leader`: null for none, empty where it is not known. */
+  /**
+   * The sample points. `joined` is true if there is no gap in the samples before the point. `leader` is null if there
+   * was no leader, and empty if the leader is unknown.
+   */
   points: v.array(
     v.object({ atMs: v.number(), joined: v.boolean(), leader: v.nullable(v.string()), epoch: v.nullable(v.number()) }),
   ),
-  /** By metric, server and point. A metric that no server told is left out. */
+  /** The values, indexed by metric, server and point. A metric that no server reported is omitted. */
   lines: v.record(v.string(), v.array(v.array(v.nullable(v.number())))),
   events: v.array(HealthEvent),
 });
@@ -65,29 +71,29 @@ export type HealthSpan = v.InferOutput<typeof HealthSpan>;
 
 export const MonitorState = v.object({
   connectionId: v.string(),
-  /** Of the last reading. */
+  /** The time of the latest sample. */
   atMs: v.nullable(v.number()),
-  /** Read without a gap and without an alarm since then. */
+  /** The start of the current period that has neither sampling gaps nor alerts. */
   quietSinceMs: v.nullable(v.number()),
   alarms: v.array(Alarm),
-  /** Beyond a limit, and not yet for long enough. */
+  /** The alerts whose threshold is exceeded, but not yet for the required duration. */
   pending: v.array(Alarm),
-  /** Servers that keep their figures to themselves. */
+  /** The servers that do not report their metrics. */
   withoutFigures: v.array(v.string()),
   /** Enabled rules that cannot fire, because no server reports their metric. */
   unmeasured: v.array(v.string()),
-  /** As a file of rules has them. */
+  /** The alert rules, in the format of a rules file. */
   rules: v.string(),
-  /** What does not work of the monitoring itself; `reason` is English. */
+  /** The failures of the monitoring itself. `reason` is not translated. */
   troubles: v.array(v.object({ part: v.picklist(['history', 'rules', 'delivery']), reason: v.string() })),
 });
 export type MonitorState = v.InferOutput<typeof MonitorState>;
 
 export const CheckupPoint = v.object({
   point: v.string(),
-  /** The worst tone of its findings, where it has some. */
+  /** The highest severity among the findings, or `fine` or `unknown` if there are none. */
   state: v.picklist(['wrong', 'risky', 'note', 'fine', 'unknown']),
-  /** Why it is unknown. */
+  /** Why `state` is `unknown`. */
   reason: v.optional(
     v.picklist([
       'noSession',
@@ -110,7 +116,7 @@ export const CheckupPoint = v.object({
   ),
   /** What the check needs: four-letter commands for the reasons `untold` and `unreported`, or a version for `release`. */
   needs: v.optional(v.string()),
-  /** Of its result: the strongest of its worst findings, or how well a pass is supported. */
+  /** The highest confidence among the most severe findings, or the confidence that the check passed. */
   confidence: v.picklist(CONFIDENCE_LEVELS),
   findings: v.array(HealthFinding),
 });
@@ -123,7 +129,7 @@ const connectionId = v.string();
 
 export const monitoringCommands = {
   'health.state': command('read', v.object({ connectionId }), MonitorState),
-  /** From what is kept; no server is asked. */
+  /** Returns a time range of the stored metrics without querying any server. */
   'health.span': command(
     'read',
     v.object({
@@ -135,11 +141,14 @@ export const monitoringCommands = {
     HealthSpan,
   ),
   'health.check': command('read', v.object({ connectionId }), Checkup),
-  /** Replaces the rules of a saved connection. One that is read-only runs no probe, whatever they say. */
+  /**
+   * Replaces the alert rules of a saved connection. A read-only connection never runs the write probe, even if a rule
+   * enables it.
+   */
   'health.saveRules': command('admin', v.object({ connectionId, rules: v.string() }), v.null()),
-  /** Sends a test to the receivers of these rules. Gives what failed, in English. */
+  /** Sends a test notification to the receivers in these rules. Returns the errors, untranslated. */
   'health.testDelivery': command('admin', v.object({ connectionId, rules: v.string() }), v.array(v.string())),
-  /** `forMs` 0 ends a silence. */
+  /** Silences an alert for `forMs`. Zero ends the silence. */
   'health.silence': command('admin', v.object({ connectionId, key: v.string(), forMs: Count }), v.null()),
 };
 

@@ -1,4 +1,7 @@
-/** The lab's stage: a local ensemble behind a proxy, with the events of its servers. All that is done to it is a script. */
+/**
+ * Defines the calls of a lab session, which runs a local ensemble behind a fault-injecting proxy and records its
+ * servers' events. Every action is expressed as a script.
+ */
 
 import * as v from 'valibot';
 import type { LabEvent } from '../../core/model/server-events.ts';
@@ -10,12 +13,12 @@ export const StageServer = v.object({
   ...v.pick(LabServer, ['id', 'observer', 'state', 'clientPort', 'zxid']).entries,
   role: v.picklist(['leader', 'follower', 'observer', 'looking']),
   epoch: v.nullable(v.number()),
-  /** Those connected to it, in hex. */
+  /** The hexadecimal IDs of the sessions that are connected to this server. */
   sessions: v.array(v.string()),
 });
 export type StageServer = v.InferOutput<typeof StageServer>;
 
-/** A line with a fault; its ends are numbers of servers, or names of clients. */
+/** A fault on the network link between `a` and `b`, each of which is a server ID or a client name. */
 export const StageLine = v.object({
   a: v.string(),
   b: v.string(),
@@ -26,19 +29,22 @@ export const StageLine = v.object({
 export type StageLine = v.InferOutput<typeof StageLine>;
 
 export const StageState = v.object({
-  /** Tells one opening from the next. */
+  /** The time at which the lab session was opened. It distinguishes one lab session from the next. */
   openedAt: v.number(),
   servers: v.array(StageServer),
   lines: v.array(StageLine),
-  /** The lab's own. `server`: where it is connected. `waits`: for an answer. */
+  /**
+   * The clients that the Lab runs. `server` is the server to which a client is connected, and `waits` is true while it
+   * awaits a reply.
+   */
   clients: v.array(v.object({ name: v.string(), server: v.nullable(v.number()), waits: v.boolean() })),
-  /** The names of their sessions, also of those that are over. */
+  /** Maps session IDs to client names, including sessions that have ended. */
   sessions: v.record(v.string(), v.string()),
-  /** What scripts have called servers. */
+  /** Maps the server aliases that scripts have defined to server IDs. */
   names: v.record(v.string(), v.number()),
-  /** The line of a script that is being run. */
+  /** The script line that is currently running. */
   doing: v.nullable(v.string()),
-  /** Which step of that script it is, from 1. */
+  /** The one-based number of the running step, and the total number of steps in the script. */
   step: v.optional(v.object({ n: v.number(), all: v.number() })),
 });
 export type StageState = v.InferOutput<typeof StageState>;
@@ -47,19 +53,21 @@ const Event = v.custom<LabEvent>((event) => typeof event === 'object' && event !
 const labId = v.string();
 
 export const stageCommands = {
-  /** Starts the servers again, behind the proxy. */
+  /** Restarts the servers behind the proxy. */
   'lab.open': command('admin', v.object({ labId }), v.null()),
-  /** Starts them again as they were. */
+  /** Restarts the servers with their original configuration, without the proxy. */
   'lab.close': command('admin', v.object({ labId }), v.null()),
-  /** How it stands, and the events after one. null: it is not open. */
+  /** Returns the current state and the events that follow event `after`. Returns null if no lab session is open. */
   'lab.read': command(
     'read',
     v.object({ labId, after: v.number() }),
     v.nullable(v.object({ state: StageState, events: v.array(Event) })),
   ),
-  /** Runs a script to its end, or to the line that fails. It cannot start programs. */
+  /** Runs a script until it ends or a line fails. Scripts run through this call cannot start external programs. */
   'lab.run': command('admin', v.object({ labId, script: v.string() }), v.null()),
-  /** Undoes all faults and removes what a walkthrough left. @param walkthrough another one begins */
+  /**
+   * Clears all faults and removes what a walkthrough created. Set `walkthrough` if a new walkthrough is about to begin.
+   */
   'lab.reset': command('admin', v.object({ labId, walkthrough: v.boolean() }), v.null()),
 };
 

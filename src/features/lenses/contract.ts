@@ -1,11 +1,16 @@
-/** Products that keep their state in the tree, as lenses read them. A lens brings its own words, in both languages. */
+/**
+ * Defines the calls for lenses, which interpret the znodes of products such as Kafka. Each lens supplies its own
+ * English and Chinese text.
+ */
 
 import * as v from 'valibot';
 import { command } from '../../app/contract/define.ts';
 import { Finding } from '../../app/contract/finding.ts';
 import { ConnectionRef, Count, Id64, ZPath } from '../../app/contract/shapes.ts';
 
-/** A plain string is the same in every language. It may hold names and values of others. */
+/**
+ * Text in both languages, or a plain string that needs no translation. It may contain untrusted znode names and values.
+ */
 const Phrase = v.union([v.string(), v.object({ en: v.string(), zh: v.string() })]);
 export type Phrase = v.InferOutput<typeof Phrase>;
 
@@ -13,11 +18,11 @@ const Product = v.object({
   lens: v.string(),
   name: v.string(),
   root: ZPath,
-  /** False: the names fit, and no value confirms it. */
+  /** Whether a znode's value confirms the product. False if only the znode names match. */
   certain: v.boolean(),
-  /** What was seen of it while it was recognised. */
+  /** A short summary of what was read while the product was being detected. */
   brief: Phrase,
-  /** Every ensemble has it: it needs no row above the tree. */
+  /** Whether every ensemble has this product, in which case the UI does not list it above the tree. */
   ordinary: v.boolean(),
 });
 export type Product = v.InferOutput<typeof Product>;
@@ -25,7 +30,7 @@ export type Product = v.InferOutput<typeof Product>;
 const CopyState = v.picklist(['leader', 'inSync', 'behind', 'gone', 'unknown']);
 export type CopyState = v.InferOutput<typeof CopyState>;
 
-/** Null: not known, or it does not apply. */
+/** A cell of a lens table. Null means unknown or not applicable. */
 const Cell = v.union([
   v.null(),
   v.number(),
@@ -35,7 +40,10 @@ const Cell = v.union([
 ]);
 export type Cell = v.InferOutput<typeof Cell>;
 
-/** `bar` is a number beside its share of the largest; `span` is in ms. */
+/**
+ * A column of a lens table. A `bar` column draws each number relative to the largest, and a `span` column holds
+ * durations in ms.
+ */
 const LensColumn = v.object({
   key: v.string(),
   label: Phrase,
@@ -43,15 +51,15 @@ const LensColumn = v.object({
 });
 export type LensColumn = v.InferOutput<typeof LensColumn>;
 
-/** What a value says, field by field; secrets are masked. */
+/** The name and value of each field in a znode's data, with secrets masked. */
 const Fields = v.array(v.tuple([v.string(), v.string()]));
 
 const LensRow = v.object({
   path: v.nullable(ZPath),
-  /** The owner of its ephemeral node. */
+  /** The session that owns the row's znode, if it is ephemeral. */
   session: v.nullable(Id64),
   cells: v.array(Cell),
-  /** Keys of the table's subsets that it belongs to. */
+  /** The keys of the table's subsets that contain this row. */
   subsets: v.array(v.string()),
   fields: Fields,
 });
@@ -61,7 +69,7 @@ const LensTable = v.object({
   key: v.string(),
   title: Phrase,
   columns: v.array(LensColumn),
-  /** Those with rows, the worst first. */
+  /** The non-empty subsets of rows, most severe first. */
   subsets: v.array(v.object({ key: v.string(), label: Phrase, count: Count })),
   rows: v.array(LensRow),
 });
@@ -72,7 +80,7 @@ const LensFinding = v.object({
   title: Phrase,
   text: Phrase,
   session: v.nullable(Id64),
-  /** How to fix it with the product's own tools. Zooscope runs none of them. */
+  /** The steps that fix the problem with the product's own tools. Zooscope never runs them. */
   steps: v.array(v.object({ text: Phrase, command: v.nullable(v.string()), destructive: v.boolean() })),
 });
 export type LensFinding = v.InferOutput<typeof LensFinding>;
@@ -83,16 +91,16 @@ export type LensAnswer = v.InferOutput<typeof LensAnswer>;
 const LensReport = v.object({
   product: Product,
   headline: Phrase,
-  /** The worst first. */
+  /** The findings, most severe first. */
   findings: v.array(LensFinding),
   answers: v.array(LensAnswer),
   tables: v.array(LensTable),
   requests: Count,
-  /** At least so many more requests were wanted than the bound allows. */
+  /** A lower bound on the number of requests that were skipped because the request budget ran out. */
   unread: Count,
-  /** Whether everything that the lens wanted to know could be read. */
+  /** Whether the lens could read everything that it needed. */
   whole: v.boolean(),
-  /** When the nodes were so; ages count from here. Wall clock, ms. */
+  /** The time of the state that was read, in Unix ms. Ages are relative to this time. */
   atMs: v.number(),
 });
 export type LensReport = v.InferOutput<typeof LensReport>;
@@ -102,10 +110,10 @@ export type NodeMeaning = v.InferOutput<typeof NodeMeaning>;
 
 const ProductSearch = v.object({
   products: v.array(Product),
-  /** Whether the search met its bound, or nodes that it may not read. */
+  /** Whether the search is incomplete, because the request budget ran out or some znodes were unreadable. */
   more: v.boolean(),
   requests: Count,
-  /** Where people's own lenses are, which were loaded, and why the others were not. */
+  /** The folder of the user's custom lenses, the lenses that were loaded, and the errors of those that were not. */
   own: v.object({
     folder: v.string(),
     names: v.array(v.string()),
@@ -115,15 +123,24 @@ const ProductSearch = v.object({
 export type ProductSearch = v.InferOutput<typeof ProductSearch>;
 
 export const lensCommands = {
-  /** Looks where products usually are (`below` null), or level by level below a path. Both are bounded. */
+  /**
+   * Searches for products at their usual paths, or breadth-first below `below` if it is set. Both searches have a
+   * request budget.
+   */
   'lenses.find': command('read', v.object({ ...ConnectionRef.entries, below: v.nullable(ZPath) }), ProductSearch),
-  /** Null: that product is not there. `all` lifts the first bound; progress by `lenses.progress`. Cancellable. */
+  /**
+   * Reads a product's report, or returns null if the product is not at `root`. `all` raises the request budget. Emits
+   * `lenses.progress` and can be cancelled.
+   */
   'lenses.read': command(
     'read',
     v.object({ ...ConnectionRef.entries, lens: v.string(), root: ZPath, all: v.boolean() }),
     v.nullable(LensReport),
   ),
-  /** What a node is to its product. Outside of those `known`, nothing is read unless a name in the path gives one away. */
+  /**
+   * Explains a znode's role in its product. For a path outside the `known` products, it reads nothing unless a name in
+   * the path is typical of a product.
+   */
   'lenses.explain': command(
     'read',
     v.object({ ...ConnectionRef.entries, path: ZPath, known: v.array(Product) }),

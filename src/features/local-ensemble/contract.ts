@@ -1,6 +1,6 @@
 /**
- * Local servers and ensembles that this app makes and runs. Calls, error codes and the stored list call one a "lab"
- * (`labId`); the lab in which people break one on purpose is `stage.ts`.
+ * Defines the calls for local ensembles, which this app creates and runs. Call names, error codes and stored data use
+ * "lab" (`labId`) for a local ensemble. The Lab, which injects faults, uses the `stage.*` calls.
  */
 
 import * as v from 'valibot';
@@ -8,21 +8,26 @@ import { command } from '../../app/contract/define.ts';
 import type { FailureTable } from '../../app/contract/failures.ts';
 import { Count, FailureShape, Id64 } from '../../app/contract/shapes.ts';
 
-/** Whose servers: the embedded one, or Apache ZooKeeper on Java. Both run on the same files. */
+/** The server implementations: the embedded server, and Apache ZooKeeper on Java. Both use the same data files. */
 export const LAB_ENGINES = ['embedded', 'apache'] as const;
 export type EngineName = (typeof LAB_ENGINES)[number];
 
 export const LabServer = v.object({
-  /** As in `myid`, from 1. */
+  /** The server ID from `myid`, starting at 1. */
   id: v.pipe(v.number(), v.integer(), v.minValue(1)),
-  /** It has no vote. */
+  /** Whether the server is an observer, which does not vote. */
   observer: v.boolean(),
-  /** paused: by SIGSTOP; stopped: on purpose; killed: by force, from here; failed: it ended by itself, or did not start. */
+  /**
+   * - `paused`: suspended with SIGSTOP.
+   * - `stopped`: shut down normally.
+   * - `killed`: terminated forcibly by this app.
+   * - `failed`: exited unexpectedly or did not start.
+   */
   state: v.picklist(['stopped', 'starting', 'running', 'paused', 'killed', 'failed']),
   pid: v.nullable(Count),
-  /** On 127.0.0.1; the same from one start to the next. */
+  /** The client port on 127.0.0.1. It does not change across restarts. */
   clientPort: Count,
-  /** As it said when it was asked last; null: it does not serve, as during an election. */
+  /** The role that the server last reported. Null if it is not serving, for example during an election. */
   role: v.nullable(v.picklist(['leader', 'follower', 'observer', 'standalone', 'read-only'])),
   zxid: v.nullable(Id64),
   failure: v.nullable(FailureShape),
@@ -33,19 +38,19 @@ export const Lab = v.object({
   labId: v.string(),
   name: v.string(),
   engine: v.picklist(LAB_ENGINES),
-  /** Where Apache ZooKeeper is, as a person chose it; null: it is looked for. */
+  /** The Apache ZooKeeper installation folder that the user chose. If null, the app searches for one. */
   zookeeper: v.nullable(v.string()),
-  /** Its servers go on when the app ends, however that ends; else they end with it. */
+  /** Whether the servers keep running after the app exits or crashes. */
   stays: v.boolean(),
-  /** Small clients live in its sample tree while its servers and the app run. */
+  /** Whether demo clients use the sample tree while the servers and the app are running. */
   clients: v.optional(v.boolean()),
-  /** The lab is open on it. */
+  /** Whether a lab session is open on this ensemble. */
   onStage: v.optional(v.boolean()),
-  /** noQuorum: some run, too few to take a write. */
+  /** `noQuorum` means that some servers are running, but too few to accept writes. */
   state: v.picklist(['stopped', 'starting', 'running', 'noQuorum', 'failed']),
-  /** While it is started: processes, then the first write, then the sample tree. */
+  /** The current startup phase: starting the processes, making the first write, or creating the sample tree. */
   phase: v.nullable(v.picklist(['servers', 'write', 'sample'])),
-  /** Every server, running or not; null when its files cannot be read. */
+  /** Lists every server, including stopped ones. Null if the ensemble's files cannot be read. */
   connectString: v.nullable(v.string()),
   servers: v.array(LabServer),
   dataDir: v.string(),
@@ -58,14 +63,14 @@ const Name = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(200));
 const Folder = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(4_096));
 const Whole = v.pipe(v.number(), v.integer());
 
-/** What is made. */
+/** The options for creating a local ensemble. */
 export const LabOptions = v.object({
-  /** null: one that is free. */
+  /** The ensemble's name. Null selects an unused name. */
   name: v.nullable(Name),
-  /** Those that vote; one alone has no observers. */
+  /** The number of voting servers. A standalone server cannot have observers. */
   servers: v.pipe(Whole, v.minValue(1), v.maxValue(9)),
   observers: v.pipe(Whole, v.minValue(0), v.maxValue(9)),
-  /** Of the first server, the others count up; null: any that are free. */
+  /** The first server's client port. The other servers use the ports that follow it. Null selects free ports. */
   clientPort: v.nullable(v.pipe(Whole, v.minValue(1), v.maxValue(65_535))),
   engine: v.picklist(LAB_ENGINES),
   zookeeper: v.nullable(Folder),
@@ -74,24 +79,27 @@ export const LabOptions = v.object({
 });
 export type LabOptions = v.InferOutput<typeof LabOptions>;
 
-/** What Apache's servers need, as far as it was found. */
+/** The result of searching for the Java runtime and the Apache ZooKeeper installation. */
 export const ApacheFound = v.object({
   java: v.nullable(v.object({ file: v.string(), version: v.nullable(v.string()) })),
   zookeeper: v.nullable(v.object({ folder: v.string(), version: v.nullable(v.string()) })),
-  /** What is missing was looked for there: clauses in English, such as `ZOOKEEPER_HOME is not set`. */
+  /**
+   * Explains where the search for Java failed, in English phrases such as `JAVA_HOME is not set`. `zookeeperLooked`
+   * does the same for ZooKeeper.
+   */
   javaLooked: v.array(v.string()),
   zookeeperLooked: v.array(v.string()),
 });
 export type ApacheFound = v.InferOutput<typeof ApacheFound>;
 
-/** Files of one server, for reading. */
+/** The configuration and log of one local server, for display. */
 export const LabFiles = v.object({
   configFile: v.string(),
   config: v.string(),
   logFile: v.string(),
-  /** The end of what it printed since its last start; empty when there is nothing. */
+  /** The end of the server's output since it was last started. Empty if there is none. */
   log: v.string(),
-  /** Whether the log begins before `log`. */
+  /** Whether the beginning of the log was omitted from `log`. */
   cut: v.boolean(),
 });
 export type LabFiles = v.InferOutput<typeof LabFiles>;
@@ -102,39 +110,41 @@ const LabServerRef = v.object({ labId: v.string(), serverId: Count });
 export const labCommands = {
   'localEnsemble.list': command('read', v.object({}), v.array(Lab)),
   /**
-   * Makes servers (directories, zoo.cfg, myid; the sample tree when asked), starts them, saves a profile for them.
-   * Resolves when a write has succeeded; how far it is comes by `localEnsemble.changed`.
+   * Creates the servers' files (directories, zoo.cfg and myid), starts the servers, saves a profile and optionally
+   * creates the sample tree. Emits `lab.changed` for progress, and resolves when a write has succeeded.
    */
   'localEnsemble.create': command('admin', LabOptions, Lab),
-  /** Looks for Java and for Apache ZooKeeper. @param zookeeper a folder of a person's choice */
+  /** Searches for Java and Apache ZooKeeper. `zookeeper` is an installation folder that the user chose. */
   'localEnsemble.findApache': command('read', v.object({ zookeeper: v.nullable(Folder) }), ApacheFound),
-  /** Whether its servers go on when the app ends. Counts at once, also for those that run. */
+  /** Sets whether the servers keep running after the app exits. It also applies to servers that are already running. */
   'localEnsemble.setStays': command('admin', v.object({ labId: v.string(), stays: v.boolean() }), Lab),
-  /** Whose servers run on its files from now on; refused while one runs. */
+  /** Switches the server implementation and keeps the data. It fails while any server is running. */
   'localEnsemble.setEngine': command(
     'admin',
     v.object({ labId: v.string(), engine: v.picklist(LAB_ENGINES), zookeeper: v.nullable(Folder) }),
     Lab,
   ),
-  /** Starts every server that does not run. Resolves when a write has succeeded. */
+  /** Starts every server that is not running. Resolves when a write has succeeded. */
   'localEnsemble.start': command('admin', LabRef, Lab),
   'localEnsemble.stop': command('admin', LabRef, Lab),
-  /** Resolves when it listens; it may still have to find the leader. */
+  /** Starts one server. Resolves when it is listening, which may be before it has found the leader. */
   'localEnsemble.startServer': command('admin', LabServerRef, Lab),
   'localEnsemble.stopServer': command('admin', LabServerRef, Lab),
-  /** SIGKILL, as a crash or an operator would. */
+  /** Kills one server with SIGKILL, to simulate a crash. */
   'localEnsemble.killServer': command('admin', LabServerRef, Lab),
-  /** Stops it and starts it again. */
   'localEnsemble.restartServer': command('admin', LabServerRef, Lab),
-  /** SIGSTOP: it does nothing, as in a long garbage collection; its connections stay. */
+  /** Suspends one server with SIGSTOP, to simulate a long garbage collection pause. Its connections stay open. */
   'localEnsemble.pauseServer': command('admin', LabServerRef, Lab),
-  /** SIGCONT. */
+  /** Resumes a paused server with SIGCONT. */
   'localEnsemble.resumeServer': command('admin', LabServerRef, Lab),
-  /** Its configuration and the end of its log. */
+  /** Returns a server's configuration and the end of its log. */
   'localEnsemble.files': command('read', LabServerRef, LabFiles),
-  /** Stops it, closes its connections, and removes it with its data and its profile. `typedName` has to be its name. */
+  /**
+   * Stops the ensemble, closes its connections, and deletes its data and profile. `typedName` must match the ensemble's
+   * name.
+   */
   'localEnsemble.remove': command('admin', v.object({ labId: v.string(), typedName: v.string() }), v.null()),
-  /** Starts or stops asking the servers for their roles; the answers come by `localEnsemble.changed`. */
+  /** Starts or stops polling the servers for their roles. The results are emitted as `lab.changed`. */
   'localEnsemble.watch': command('read', v.object({ on: v.boolean() }), v.null()),
 };
 
@@ -167,7 +177,10 @@ declare module '../../core/model/failure-codes.ts' {
 
 declare module '../../app/contract/reasons.ts' {
   interface ReasonsByOwner {
-    /** With `id`, it is of that local server; `cause` is a line of its log, shown beside the text. */
+    /**
+     * In a reason's parameters, `id` identifies a local server, and `cause` is a line from its log that is shown beside
+     * the message.
+     */
     localEnsemble:
       | 'endedCode'
       | 'endedSignal'

@@ -1,4 +1,4 @@
-/** What an ensemble is used for, as far as names and a few values tell. */
+/** Defines the call that detects what an ensemble is used for, from znode names and a few values. */
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
@@ -6,11 +6,11 @@ import { command } from '../../app/contract/define.ts';
 import { ConnectionRef, Count, ZPath } from '../../app/contract/shapes.ts';
 
 const found = { path: ZPath };
-/** Who stands first in a queue of sequential nodes: the holder of a lock, the leader of an election. */
+/** The owner of the first sequential znode in a queue, such as a lock holder or an elected leader. */
 const First = v.object({
-  /** What its node says of itself, or else its name. */
+  /** The owner's name as recorded in the znode, or else the znode's name. */
   who: v.string(),
-  /** The one who is gone is gone with an ephemeral node; another stays until somebody deletes it. */
+  /** Whether the znode is ephemeral. A persistent znode remains after its owner has died. */
   ephemeral: v.boolean(),
   /** Whether the znodes follow a library's recipe, or only resemble one. */
   confidence: v.picklist(CONFIDENCE_LEVELS),
@@ -20,9 +20,9 @@ export const Inhabitant = v.variant('kind', [
   v.object({
     kind: v.literal('locks'),
     ...found,
-    /** Up to three, those with the most waiting first. */
+    /** Up to three locks, starting with the one that has the most waiters. */
     locks: v.array(v.object({ name: v.string(), holder: First, waiting: Count })),
-    /** Locks below the path, held or not; null where not all were looked at. */
+    /** The number of held locks below the path. Null if not all children could be inspected. */
     held: v.nullable(Count),
   }),
   v.object({ kind: v.literal('election'), ...found, leader: First, standby: Count }),
@@ -34,21 +34,21 @@ export const Inhabitant = v.variant('kind', [
   }),
   v.object({ kind: v.literal('queue'), ...found, waiting: Count }),
   v.object({ kind: v.literal('config'), ...found, entries: Count }),
-  /** Another product, by the names of its nodes. */
+  /** Another product, recognised by its znode names. */
   v.object({ kind: v.literal('product'), ...found, product: v.string() }),
 ]);
 export type Inhabitant = v.InferOutput<typeof Inhabitant>;
 
 export const overviewCommands = {
-  /** Reads well-known paths below the root, a bounded number of them, and leaves no watch. */
+  /** Reads a limited number of well-known paths below the root. It sets no watches. */
   'overview.inhabitants': command(
     'read',
     ConnectionRef,
     v.object({
       inhabitants: v.array(Inhabitant),
-      /** Nodes directly below the root. */
+      /** The number of children of the root. */
       children: Count,
-      /** Of those that were looked at. */
+      /** The inspected paths that this session may not read. */
       unreadable: v.array(ZPath),
     }),
   ),

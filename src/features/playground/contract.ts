@@ -1,4 +1,7 @@
-/** Locks, elections, queues, counters and services to be tried out on a local ensemble, by two clients beside each other. */
+/**
+ * Defines the calls of the playground, in which two clients try out locks, elections, queues, counters and service
+ * discovery on a local ensemble.
+ */
 
 import * as v from 'valibot';
 import { command } from '../../app/contract/define.ts';
@@ -12,13 +15,14 @@ export const PRACTICE_CLIENTS = ['you', 'second'] as const;
 export type PracticeWho = (typeof PRACTICE_CLIENTS)[number];
 
 /**
- * - idle: it takes no part
- * - waits: others come first, or a queue has nothing for it
- * - has: the lock, the lead, an entry of the queue, a place among the instances
- * - unsure: it had it when its connection was lost
- * - crashed: its connection was dropped without a goodbye; the servers keep its session and its nodes
- * - over: its session has ended, and its nodes with it
- * - deleted: somebody deleted its node
+ * The states of a playground client.
+ * - `idle`: it is not taking part.
+ * - `waits`: other clients are ahead of it, or the queue is empty.
+ * - `has`: it holds the lock, the leadership, a queue entry or a service registration.
+ * - `unsure`: it lost its connection while in state `has`.
+ * - `crashed`: its socket was dropped without closing the session, so its session and znodes still exist.
+ * - `over`: its session has ended, and its znodes were deleted.
+ * - `deleted`: another client deleted its znode.
  */
 export const PRACTICE_STATES = ['idle', 'connecting', 'waits', 'has', 'unsure', 'crashed', 'over', 'deleted'] as const;
 
@@ -26,47 +30,53 @@ export const PracticeClient = v.object({
   recipe: v.picklist(PRACTICE_RECIPES),
   who: v.picklist(PRACTICE_CLIENTS),
   state: v.picklist(PRACTICE_STATES),
-  /** Since when it waits or has it, or when it crashed; wall clock, ms. */
+  /** The time at which the client began to wait, acquired the resource or crashed, in Unix ms. */
   sinceMs: v.number(),
   path: ZPath,
   session: v.nullable(Id64),
   sessionTimeoutMs: Count,
-  /** What it has made, or the entry that it works on. */
+  /** The znode that the client created, or the queue entry that it is processing. */
   node: v.nullable(ZPath),
-  /** How many come first; null where there is no line. */
+  /** The number of clients ahead of this one. Null if the recipe has no wait queue. */
   ahead: v.nullable(Count),
-  /** Of the last lock that it had: larger for each later holder. */
+  /** The fencing token of the last lock that the client held. Each later holder gets a larger token. */
   fence: v.nullable(Id64),
-  /** What stands in the entry that it works on. */
+  /** The content of the queue entry that the client is processing. */
   entry: v.nullable(v.string()),
-  /** What a counter was after its last addition. */
+  /** The counter's value after this client's last increment. */
   number: v.nullable(Id64),
   failure: v.nullable(FailureShape),
 });
 export type PracticeClient = v.InferOutput<typeof PracticeClient>;
 
-/** Sessions of all who take part, over all connections. */
+/** The maximum number of playground sessions across all connections. */
 export const PRACTICE_SESSIONS_MAX = 16;
 
 const One = v.object({ ...ConnectionRef.entries, who: v.picklist(PRACTICE_CLIENTS) });
-/** What one has for a time: all but a counter. */
+/** The recipes in which a client holds something for a period of time. Only the counter is excluded. */
 export const LASTING_RECIPES = ['lock', 'election', 'queue', 'service'] as const;
 const Taker = v.object({ ...One.entries, recipe: v.picklist(LASTING_RECIPES) });
 
-/** Each is refused unless the connection is marked as local. What follows, failures too, is told by `playground.changed`. */
+/**
+ * These commands are rejected unless the connection's environment is `local`. Results and failures are emitted as
+ * `practice.changed`.
+ */
 export const practiceCommands = {
   'playground.list': command('read', ConnectionRef, v.array(PracticeClient)),
-  /** Asks for the lock, stands for election, takes an entry, registers. `name` stands in its node, for people who look. */
+  /**
+   * Requests the lock, joins the election, takes a queue entry or registers the service. `name` is stored in the
+   * client's znode to identify it.
+   */
   'playground.begin': command(
     'write',
     v.object({ ...Taker.entries, path: ZPath, name: v.pipe(v.string(), v.maxLength(100)) }),
     v.null(),
   ),
-  /** Gives it back, withdraws, is done with the entry; one that waits waits no more. Its session ends. */
+  /** Releases what the client holds, or stops waiting, and then closes its session. */
   'playground.end': command('write', Taker, v.null()),
-  /** Drops its connection without a goodbye. */
+  /** Drops the client's connection without closing its session. */
   'playground.crash': command('write', Taker, v.null()),
-  /** Puts an entry into a queue. */
+  /** Adds an entry to a queue. */
   'playground.put': command(
     'write',
     v.object({ ...One.entries, path: ZPath, text: v.pipe(v.string(), v.maxLength(1_000)) }),

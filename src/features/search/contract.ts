@@ -1,4 +1,4 @@
-/** Walks that only read: a search by a filter, and the measuring of what fills a tree. */
+/** Defines the read-only scans of a subtree: searching with a filter, and measuring space usage. */
 
 import * as v from 'valibot';
 import { command } from '../../app/contract/define.ts';
@@ -6,57 +6,65 @@ import type { FailureTable } from '../../app/contract/failures.ts';
 import { Count, StatShape, ZPath } from '../../app/contract/shapes.ts';
 import { WalkCounts } from '../../app/contract/scan.ts';
 
-/** More are counted, and not told. */
+/** The maximum number of hits that a search reports. Further matches are only counted. */
 export const HITS_MAX = 10_000;
 
 export const Hit = v.object({
   path: ZPath,
-  /** Null where the source does not tell it. */
+  /** Null if the source does not store Stats. */
   stat: v.nullable(StatShape),
-  /** What was looked for in the value, with what stands around it on its line. */
+  /** The matching text in the value, with the text before and after it on the same line. */
   excerpt: v.nullable(v.object({ before: v.string(), match: v.string(), after: v.string() })),
 });
 export type Hit = v.InferOutput<typeof Hit>;
 
-/** A node with all below it. `bytes` are those of the values, as quotas count them. */
+/** The size of a znode and its descendants. `bytes` counts only values, as quotas do. */
 export const Subtree = v.object({ path: ZPath, bytes: Count, nodes: Count, ephemerals: Count });
 export type Subtree = v.InferOutput<typeof Subtree>;
 
-/** What has to fit into one reply: a value, or the names of a node's children. */
+/** The size of something that must fit in a single reply: a znode's value, or the list of its children. */
 export const Bulk = v.object({ path: ZPath, bytes: Count, children: Count });
 export type Bulk = v.InferOutput<typeof Bulk>;
 
 export const SpaceReport = v.object({
   total: Subtree,
-  /** The largest by bytes and by nodes, each with all above it; without the total. */
+  /**
+   * The largest subtrees by bytes and by znode count, with their ancestors. The root of the scan is in `total` instead.
+   */
   subtrees: v.array(Subtree),
   values: v.array(Bulk),
   lists: v.array(Bulk),
-  /** From a sample of `counts.nodes` nodes. */
+  /** Whether the sizes were estimated from a sample of `counts.nodes` znodes. */
   estimated: v.boolean(),
   counts: WalkCounts,
 });
 export type SpaceReport = v.InferOutput<typeof SpaceReport>;
 
 const Rate = v.nullable(v.pipe(v.number(), v.minValue(1)));
-/** `walkId`: chosen by the view, to know the walk's events by. */
+/** The UI chooses `walkId` and uses it to recognise the scan's events. */
 const walk = { connectionId: v.string(), walkId: v.string(), nodesPerSecondMax: Rate };
 
 export const searchCommands = {
-  /** Nothing happens to one that has ended. */
+  /** Pauses, resumes or rate-limits a scan. It has no effect on a scan that has finished. */
   'search.steer': command(
     'read',
     v.object({ walkId: v.string(), paused: v.boolean(), nodesPerSecondMax: Rate }),
     v.null(),
   ),
-  /** Hits come as events, all before the result. Cancellable. */
+  /** Runs a search. All hits are emitted as events before the call resolves. The call can be cancelled. */
   'search.run': command('read', v.object({ ...walk, filter: v.string(), zoneMinutes: v.number() }), WalkCounts),
-  /** `sample`: of an ensemble only some nodes are read; a file is always counted. Cancellable. */
+  /**
+   * Measures a subtree. With `sample`, only some znodes of an ensemble are read; a file is always read completely. The
+   * call can be cancelled.
+   */
   'search.measure': command('read', v.object({ ...walk, path: ZPath, sample: v.boolean() }), SpaceReport),
 };
 
 export const searchEvents = {
-  /** `hits`: those since the last event; `waiting`: for a connection. */
+  /**
+   * Reports a scan's progress. `hits` holds the hits since the previous event. `waiting` is true while the scan waits
+   * for a connection.
+   */
   'search.progress': v.object({ walkId: v.string(), counts: WalkCounts, hits: v.array(Hit), waiting: v.boolean() }),
 };
 

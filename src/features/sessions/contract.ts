@@ -1,4 +1,7 @@
-/** The clients of an ensemble: who is connected where, what is theirs, and when they end. */
+/**
+ * Defines the calls that list an ensemble's client sessions, with their servers, ephemeral znodes, watches and expiry
+ * times.
+ */
 
 import * as v from 'valibot';
 import { command } from '../../app/contract/define.ts';
@@ -18,62 +21,67 @@ export const LastSeen = v.object({
   address: v.string(),
   server: v.string(),
   who: v.nullable(v.string()),
-  /** When it was seen there last. */
+  /** The time at which the session was last seen at this address. */
   atMs: v.number(),
 });
 export type LastSeen = v.InferOutput<typeof LastSeen>;
 
 export const ClientSession = v.object({
   session: Id64,
-  /** What its own nodes show it to be, as in `Kafka broker 2` or `worker-3`; null: nothing does. */
+  /**
+   * A name derived from the session's ephemeral znodes, such as `Kafka broker 2` or `worker-3`. Null if they suggest
+   * none.
+   */
   who: v.nullable(v.string()),
   /** Whether `who` is a guess from the path of a znode. Such a name is labelled as inferred. */
   whoFromPath: v.boolean(),
-  /** Of its client, as in `10.0.5.17:40112`; null without a connection, and where no server tells. */
+  /** The client's address, such as `10.0.5.17:40112`. Null if it is disconnected or no server reports it. */
   address: v.nullable(v.string()),
-  /** The machine that a node of its own names. */
+  /** The host that is named in one of the session's ephemeral znodes. */
   says: v.nullable(v.string()),
-  /** Where it is connected: host:port as in the connect string. */
+  /** The server to which the client is connected, as `host:port` from the connect string. */
   server: v.nullable(v.string()),
-  /** Where it began, by the first byte of its id; it may have moved since. */
+  /**
+   * The server that created the session, taken from the first byte of the session ID. The client may have moved since.
+   */
   beganOn: v.nullable(v.string()),
   /** Null if no server lists the session but the lists may be incomplete. */
   connected: v.nullable(v.boolean()),
-  /** When its connection was made, by the server's clock, ms. */
+  /** The time at which the connection was established, in Unix ms by the server's clock. */
   sinceMs: v.nullable(v.number()),
-  /** The server's own word, such as GETD. */
+  /** The server's abbreviation for the last operation, such as GETD. */
   lastOperation: v.nullable(v.string()),
-  /** Since its connection was made, pings among them. */
+  /** The number of requests on this connection, including pings. */
   requests: v.nullable(Count),
-  /** Since the reading before this one; null for a first one. */
+  /** The request rate since the previous poll. Null in the first poll. */
   perSecond: v.nullable(v.number()),
   timeoutMs: v.nullable(v.number()),
-  /** When it ends if it stays silent, by the wall clock here, ms. */
+  /** The time at which the session expires unless the client sends a heartbeat, in Unix ms by this machine's clock. */
   expiresAtMs: v.nullable(v.number()),
-  /** Its ephemeral nodes; null where that is not known. */
+  /** The number of the session's ephemeral znodes, or null if unknown. */
   ephemerals: v.nullable(Count),
   /** False if only a part of the tree was read, so that the session may own more ephemeral znodes. */
   countsAllEphemerals: v.boolean(),
-  /** Some of them, in their order. */
+  /** The sorted paths of some of the session's ephemeral znodes. */
   nodes: v.array(v.string()),
-  /** Data watches, when they were listed last; null where they were not. */
+  /** The number of the session's data watches when watches were last listed. Null if they have not been listed. */
   watches: v.nullable(Count),
-  /** Where this app saw it last; null for one that is connected, or was never seen. */
+  /** Where this app last saw the session. Null if it is connected or was never seen. */
   last: v.nullable(LastSeen),
-  /** That of this connection. */
+  /** Whether this is the session of the app's own connection. */
   own: v.boolean(),
 });
 export type ClientSession = v.InferOutput<typeof ClientSession>;
 
 export const SessionsServer = v.object({
   server: v.string(),
-  /** How many it has, ours among them; null: it does not answer. */
+  /** The number of client connections, including this app's. Null if the server does not respond. */
   connections: v.nullable(Count),
-  /** What named them; null: nothing did. */
+  /** The source of the connection list, or null if the server provided none. */
   toldBy: v.nullable(v.picklist(['cons', 'adminServer'])),
-  /** Data watches that it keeps; null where it does not tell. */
+  /** The number of data watches on the server, or null if it does not report them. */
   watches: v.nullable(Count),
-  /** Four-letter words that it does not allow. */
+  /** The four-letter commands that the server does not allow. */
   refused: v.array(v.string()),
 });
 export type SessionsServer = v.InferOutput<typeof SessionsServer>;
@@ -82,13 +90,16 @@ export const SessionsReport = v.object({
   connectionId: v.string(),
   atMs: v.number(),
   servers: v.array(SessionsServer),
-  /** Those without a connection first, then the busiest. */
+  /** The sessions, with disconnected ones first and then the busiest. */
   sessions: v.array(ClientSession),
-  /** Known, and left out because they are too many. */
+  /** The number of known sessions that were omitted because the list is too long. */
   more: Count,
   /**
-   * How their nodes are known. servers: from `dump`, all of them; reading: from the nodes below `looked`; null: not at all,
-   * because nobody tells or (with `dumpLeft`) because nobody asked for what is expensive there.
+   * How the owners of ephemeral znodes were determined.
+   * - `servers`: from `dump`, which lists all of them.
+   * - `reading`: by reading the znodes below the paths in `looked`.
+   * - null: they are unknown, because no server reports them or because `dump` was skipped as too expensive
+   *   (`dumpLeft`).
    */
   nodesBy: v.nullable(v.picklist(['servers', 'reading'])),
   looked: v.array(ZPath),
@@ -96,37 +107,37 @@ export const SessionsReport = v.object({
   gap: v.nullable(ConnectionListGap),
   /** Whether a session that is not in `sessions` has ended. */
   listsAllSessions: v.boolean(),
-  /** When watches were listed; null: not yet. */
+  /** The time at which watches were last listed, or null if they have not been. */
   watchesAtMs: v.nullable(v.number()),
-  /** The line of zoo.cfg that gives the rest; null where nothing is missing. */
+  /** The zoo.cfg line that would make the missing information available. Null if nothing is missing. */
   setting: v.nullable(v.string()),
 });
 export type SessionsReport = v.InferOutput<typeof SessionsReport>;
 
-/** What is known of one node's people. */
+/** The sessions that own and watch a znode. */
 export const NodePeople = v.object({
   path: ZPath,
   stat: StatShape,
-  /** Who owns it; null for a node that belongs to nobody. */
+  /** The session that owns the znode, or null if the znode is not ephemeral. */
   owner: v.nullable(ClientSession),
-  /** Who watches its data; null where no server tells. */
+  /** The sessions that watch the znode's data, or null if no server reports them. */
   watchers: v.nullable(v.array(ClientSession)),
   /** Whether every member of the ensemble listed its watches. */
   listsAllWatchers: v.boolean(),
   /** Why it is unknown whether the owner is connected. */
   gap: v.nullable(ConnectionListGap),
-  /** The line of zoo.cfg that gives the rest; null where nothing is missing. */
+  /** The zoo.cfg line that would make the missing information available. Null if nothing is missing. */
   setting: v.nullable(v.string()),
 });
 export type NodePeople = v.InferOutput<typeof NodePeople>;
 
 export const sessionCommands = {
   /**
-   * Asks every server once. Where none tells who owns which nodes, well-known paths are read for it, at most a few hundred
-   * nodes, and again only with `anew`.
+   * Queries every server once. If no server reports the owners of ephemeral znodes, it reads up to a few hundred znodes
+   * below well-known paths. It reads them again only if `anew` is set.
    *
-   * @property everything asks for `dump` although it is long there
-   * @property further reads more than well-known paths, a few thousand nodes
+   * @property everything Sends `dump` even if its output is expected to be large.
+   * @property further Reads up to a few thousand znodes, beyond the well-known paths.
    */
   'sessions.list': command(
     'read',
@@ -138,9 +149,12 @@ export const sessionCommands = {
     }),
     SessionsReport,
   ),
-  /** Lists all watches of all servers, which may slow them down: only when a person asks for it. Null: no server tells. */
+  /**
+   * Lists all watches on all servers, or returns null if no server allows it. This can slow the servers down, so call
+   * it only on the user's request.
+   */
   'sessions.watches': command('read', ConnectionRef, v.nullable(v.object({ atMs: v.number(), watches: Count }))),
-  /** All that is one session's own, as it was read last: up to a thousand of each. */
+  /** Returns up to 1,000 ephemeral znodes and 1,000 watched paths of a session, from the last poll. */
   'sessions.belongings': command(
     'read',
     v.object({ connectionId: v.string(), session: Id64 }),
@@ -149,9 +163,12 @@ export const sessionCommands = {
       watched: v.nullable(v.array(v.string())),
     }),
   ),
-  /** Where a session that has ended was seen last, within a week; null: it was not. */
+  /** Returns where an ended session was last seen, or null if it was not seen in the past week. */
   'sessions.remembered': command('read', v.object({ connectionId: v.string(), session: Id64 }), v.nullable(LastSeen)),
-  /** @property watchers asks all servers who watches it, which may slow them down */
+  /**
+   * Finds the owner of a znode. With `watchers`, it also queries every server for the znode's watchers, which can slow
+   * them down.
+   */
   'sessions.who': command(
     'read',
     v.object({ connectionId: v.string(), path: ZPath, watchers: v.boolean() }),

@@ -1,4 +1,4 @@
-/** Shows an address: Chromium, Chrome or Edge as an app window, else whatever the system opens pages with. */
+/** Opens a URL in an app window of Chromium, Chrome or Edge, or otherwise in the system's default browser. */
 
 import { join } from 'node:path';
 import type { Machine } from '../../app/cli/machine.ts';
@@ -22,8 +22,8 @@ const ON_WINDOWS = [
 ];
 
 /**
- * @param url may be seen by others on this machine, in the list of processes: nothing in it may be of use twice
- * @returns whether something was started
+ * @param url Other users can see this in the process list, so any secret in it must be single-use.
+ * @returns Whether a browser was started.
  */
 export async function openBrowser(machine: Machine, url: string): Promise<boolean> {
   for (const name of appBrowsers(machine)) {
@@ -44,7 +44,7 @@ function appBrowsers({ platform, env }: Machine): readonly string[] {
 
 function systemOpener(platform: string): readonly [string, ...string[]] {
   if (platform === 'darwin') return ['open'];
-  // Not `start`: it belongs to the shell, which would read the address for commands.
+  // Do not use `start`. It is a shell built-in, and the shell would interpret special characters in the URL.
   if (platform === 'win32') return ['rundll32', 'url.dll,FileProtocolHandler'];
   return ['xdg-open'];
 }

@@ -1,8 +1,11 @@
-/** Starts the whole command as one file, with what the build has compiled of it: for the verbs that need most of it. */
+/**
+ * Starts the CLI from a single bundle with the V8 code cache from the build. Used for commands that load most of the
+ * code.
+ */
 
 import { join } from 'node:path';
 import { builtCacheOf, CompiledProgram } from '../../platform/processes/code-cache.ts';
 
 const file = join(import.meta.dirname, 'app.cjs');
-// This file is built as CommonJS, beside the program.
+// `require` is available because this file is built as CommonJS, next to the bundle.
 new CompiledProgram(file, builtCacheOf(file)).run(require);

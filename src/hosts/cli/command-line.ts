@@ -1,4 +1,4 @@
-/** The command line: words in, one command out, or what to print and the exit code. */
+/** Parses the arguments of `zooscope` into a command to run, or into text to print and an exit code. */
 
 import { EXIT_USAGE } from '../../app/node/exit-codes.ts';
 import type { Environment } from '../../app/cli/access/passwords.ts';
@@ -24,14 +24,14 @@ export const REGISTRATIONS: readonly CliRegistration<RegisteredCommand>[] = [ope
 const COMMANDS: readonly CommandSyntax<CliCommand>[] = [openCli, serveCli, serverSyntax, ...CLI_FEATURES];
 
 /**
- * Reads a command line.
+ * Parses the command line.
  *
- * @param argv without the program
- * @param env where credentials may stand
+ * @param argv The arguments, without the program name.
+ * @param env The environment, which may contain credentials.
  */
 export function readCommandLine(argv: readonly string[], version: string, env: Environment = {}): CliCommand {
   if (argv[0] === 'help') return readCommandLine([...argv.slice(1), '--help'], version, env);
-  // -Dname=value is Java's way, which no option parser knows; the server reads its own words.
+  // The server parses its own arguments, because commander does not support Java's -Dname=value syntax.
   if (argv[0] === 'server') return { kind: 'server', argv: argv.slice(1) };
   const [word = 'open'] = argv;
   if (!word.startsWith('-') && !COMMANDS.some(({ names }) => names.includes(word))) {

@@ -13,27 +13,30 @@ import { hasDisplay, type Machine } from '../../app/cli/machine.ts';
 
 export type DesktopEnd =
   | { readonly kind: 'ended'; readonly exitCode: number }
-  /** One clause for a person: what is missing. */
+  /** `what` tells the user in one clause why the desktop app is unavailable. */
   | { readonly kind: 'missing'; readonly what: string };
 
 export interface DesktopOptions {
   readonly machine: Machine;
   readonly files: AppFiles;
-  /** Says what takes a while. */
+  /** Prints progress messages for slow steps. */
   readonly tell: (line: string) => void;
   readonly signal: AbortSignal;
   readonly downloadLimits?: DownloadLimits;
-  /** An export to look into; absolute. */
+  /** The absolute path of an export file to open. */
   readonly file?: string | undefined;
 }
 
-/** One that ends badly sooner than this never showed a window: no sandbox, a library that is missing. */
+/**
+ * If the app fails within this time, assume that it never showed a window, for example because the sandbox or a library
+ * is missing.
+ */
 const NEVER_RAN_MS = 8_000;
 const START_FAILED = 'Electron could not open a window';
 
 const missing = (what: string): DesktopEnd => ({ kind: 'missing', what });
 
-/** Runs the desktop app to its end, or says why it cannot be run. */
+/** Runs the desktop app until it exits, or returns why it cannot be run. */
 export async function runDesktop(options: DesktopOptions): Promise<DesktopEnd> {
   const { machine, files, signal } = options;
   if (!hasDisplay(machine)) return missing('there is no display for a window');
@@ -50,7 +53,7 @@ export async function runDesktop(options: DesktopOptions): Promise<DesktopEnd> {
   // On Windows, the command of an installed app returns to the prompt immediately.
   if (isPackaged && machine.platform === 'win32')
     return (await machine.start(found, args)) ? { kind: 'ended', exitCode: 0 } : missing(START_FAILED);
-  // Terminals inside of other Electron apps hand it on: then this would be a plain Node.
+  // Terminals inside other Electron apps pass on ELECTRON_RUN_AS_NODE, which would make Electron run as plain Node.
   const end = await machine.run(found, args, { output: 'shared', signal, without: ['ELECTRON_RUN_AS_NODE'] });
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
   const neverRan = end.code === DESKTOP_FAILED || (end.code !== 0 && end.ranMs < NEVER_RAN_MS);
@@ -58,8 +61,8 @@ export async function runDesktop(options: DesktopOptions): Promise<DesktopEnd> {
 }
 
 /**
- * The binary that the `electron` package keeps, when it is there whole: path.txt names it and is written last, and
- * `version` beside it is the package's, as its own install.js tests.
+ * Returns the executable of the `electron` package if it is completely installed. Like the package's install.js, this
+ * checks that the `version` file matches the package, and reads the name from path.txt, which is written last.
  */
 function electronBinary({ root }: AppFiles, env: Machine['env']): string | null {
   const folder = join(root, 'node_modules', 'electron');

@@ -27,7 +27,7 @@ const DEFAULT_LIMITS: DownloadLimits = { progressIntervalMs: 5_000, stallMs: 60_
 const HINT =
   'to download from a mirror, set ELECTRON_MIRROR (docs/install.md); to skip the download, set ELECTRON_SKIP_BINARY_DOWNLOAD=1';
 
-/** Runs the installer to its end. If it fails, the reason is printed. */
+/** Runs the installer until it exits. If it fails, the reason is printed. */
 export async function downloadElectron(options: DownloadOptions): Promise<void> {
   const { machine, installer, print, signal, limits = DEFAULT_LIMITS } = options;
   const mirror = machine.env['ELECTRON_MIRROR'] ?? '';
@@ -95,7 +95,7 @@ function measureDirectory(directory: string): number {
   }
 }
 
-/** The installer prints a stack trace, whose first line has the message. */
+/** Extracts the error message from the first line of the stack trace that the installer prints. */
 function describeFailure(stderr: string): string {
   const message = /^\w*Error: (.+)/m.exec(stderr)?.[1] ?? 'the installer gave no reason';
   return message === 'fetch failed' ? 'the server is unreachable' : message;

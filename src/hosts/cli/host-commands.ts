@@ -11,7 +11,7 @@ import { thisMachine } from '../../app/cli/machine.ts';
 import { HELP_GROUPS, type CliRegistration, type CommandSyntax } from '../../app/cli/registration.ts';
 import { endSignal } from '../../app/cli/run-context.ts';
 
-/** `file`: an export to look into; as it was typed. */
+/** `file` is an export file or data directory to open, as the user typed it. */
 export interface OpenCommand {
   readonly kind: 'open';
   readonly file?: string;
@@ -26,7 +26,7 @@ export interface ServeCommand {
   readonly access?: AccessText;
 }
 
-/** Everything behind the word `server`, as it was given. */
+/** `argv` holds the unparsed arguments after `server`. */
 export interface ServerCommand {
   readonly kind: 'server';
   readonly argv: readonly string[];
@@ -85,7 +85,11 @@ function addOpenCommand(program: Command, choose: (command: OpenCommand) => void
     .action((file?: string) => choose({ kind: 'open', ...(file === undefined ? {} : { file }) }));
 }
 
-/** @throws UsageError FileFailed: what is not there is told where it was typed, before anything opens */
+/**
+ * Resolves the file argument of `open`, so that a missing file is reported in the terminal before any window opens.
+ *
+ * @throws UsageError FileFailed if the file does not exist.
+ */
 function fileOf(typed: string | undefined): { readonly file?: string } {
   if (typed === undefined) return {};
   const file = resolve(typed);

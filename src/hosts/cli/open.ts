@@ -1,4 +1,7 @@
-/** `open`: the desktop app where it can be, else the browser, and one line that says why. */
+/**
+ * Runs `zooscope open`. It starts the desktop app if possible, and otherwise prints the reason and serves the app to a
+ * browser.
+ */
 
 import { UsageError } from '../../core/model/errors.ts';
 import type { WebHost } from '../web/web-host.ts';
@@ -13,11 +16,15 @@ export interface OpenOptions extends Pick<
   'files' | 'dataDirectory' | 'logger' | 'stdout' | 'stderr' | 'signal'
 > {
   readonly machine: Machine;
-  /** An export to look into; absolute. */
+  /** The absolute path of an export file to open. */
   readonly file?: string;
 }
 
-/** Runs to the end of the app. @returns the exit code */
+/**
+ * Runs the app until it exits.
+ *
+ * @returns The exit code.
+ */
 export async function runOpen(options: OpenOptions): Promise<number> {
   const { machine, files, stderr, signal } = options;
   const tell = (line: string): void => stderr(`zooscope: ${line}\n`);
@@ -38,7 +45,7 @@ export async function runOpen(options: OpenOptions): Promise<number> {
   }
 }
 
-/** Where the app is, and what to do there. */
+/** Adds the address of the running instance to an AlreadyRunning error, and explains how to open the file there. */
 async function withAddress(error: UsageError, { dataDirectory, file }: OpenOptions): Promise<UsageError> {
   const address = await toldAddress(dataDirectory);
   if (address === null) return error;

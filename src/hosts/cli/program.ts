@@ -7,7 +7,7 @@ import { groupCommands, mistakeText } from '../../app/cli/guidance.ts';
 import { maskUsageError } from '../../app/cli/mask-arguments.ts';
 import type { CommandSyntax, ParsedCommand } from '../../app/cli/registration.ts';
 
-/** Nothing to run: help, the version, or a mistake. */
+/** There is nothing to run, because the result is help, the version or a usage error. */
 export interface EndCommand {
   readonly kind: 'end';
   readonly exitCode: number;

@@ -1,4 +1,4 @@
-/** One run of the command line: reads it, does it, gives the exit code. */
+/** Parses the command line, runs the command and returns its exit code. */
 
 import { invariant } from '../../core/base/invariant.ts';
 import { isSystemError } from '../../core/base/thrown.ts';
@@ -9,11 +9,17 @@ import { takePasswords } from '../../app/cli/access/passwords.ts';
 import { createRunContext, EXIT_FAILED, stderr, stdout } from '../../app/cli/run-context.ts';
 import { readCommandLine, REGISTRATIONS } from './command-line.ts';
 
-/** @param argv without node and the script @returns the exit code, when everything has ended */
+/**
+ * Runs the CLI.
+ *
+ * @param argv The arguments, without node and the script.
+ * @returns The exit code, after the command has finished.
+ */
 export async function runCli(argv: readonly string[]): Promise<number> {
   const files = appFiles(import.meta.dirname);
   const command = readCommandLine(argv, files.version, process.env);
-  // The desktop app may need them, and hands them on to nobody.
+  // `open` leaves the passwords in the environment, because the desktop app may need them. The app does not pass them
+  // on.
   const passwords = command.kind === 'open' ? process.env : takePasswords(process.env);
   if (command.kind === 'end') {
     stdout(command.out);
@@ -21,7 +27,7 @@ export async function runCli(argv: readonly string[]): Promise<number> {
     return command.exitCode;
   }
   if (command.kind === 'server') {
-    // Its own signals, its own log: from here on this is that program.
+    // The server handles its own signals and logging.
     const { serverMain } = await import('../server/server-main.ts');
     return serverMain(command.argv);
   }

@@ -1,4 +1,4 @@
-/** The web host as a command: composes the app, serves it, prints its address, and ends cleanly. */
+/** Runs `zooscope serve`: composes the app, serves it with the web host, prints its address and shuts down cleanly. */
 
 import { join } from 'node:path';
 import { errorMessage, systemCode } from '../../core/base/thrown.ts';
@@ -22,26 +22,26 @@ export interface ServeOptions {
   readonly dataDirectory: string;
   readonly logger: Logger;
   readonly host: string;
-  /** Null: the usual one, or any free one when that is taken. */
+  /** Null uses the default port, or any free port if the default is in use. */
   readonly port: number | null;
   readonly connect: string | null;
-  /** What it is marked as, should it be new. */
+  /** The environment to assign if `connect` has no saved connection yet. */
   readonly environment?: ProfileEnvironment;
-  /** An export to be opened instead; absolute. */
+  /** The absolute path of an export file to open instead of an ensemble. */
   readonly file?: string;
-  /** How it is reached, or the saved connection that is opened instead. */
+  /** The access options for `connect`, or the saved connection to open instead. */
   readonly access?: AccessText;
-  /** Where its passwords may stand. What is missing is asked for in the page. */
+  /** The environment variables that may contain passwords. The UI prompts for any that are missing. */
   readonly env?: Environment;
   readonly stdout: (line: string) => void;
   readonly stderr: (line: string) => void;
-  /** Ends it. */
+  /** Stops the server. */
   readonly signal: AbortSignal;
-  /** Called when it can be used. */
+  /** Called when the server is ready for use. */
   readonly ready?: (host: WebHost) => Promise<void>;
 }
 
-/** A fixed one keeps the page's origin, and with it the browser's memory of the app, from one start to the next. */
+/** A fixed port keeps the page's origin the same across runs, so the browser retains the app's local storage. */
 export const USUAL_PORT = 7181;
 
 const FIRST_RUN =
@@ -55,10 +55,10 @@ const WHY_NOT: Readonly<Record<string, string>> = {
 };
 
 /**
- * Serves until the signal comes.
+ * Serves the app until the signal is aborted.
  *
- * @returns the exit code
- * @throws UsageError AlreadyRunning
+ * @returns The exit code.
+ * @throws UsageError AlreadyRunning if another process is using the data directory.
  */
 export async function runServe(options: ServeOptions): Promise<number> {
   const { files, dataDirectory, logger, signal } = options;
@@ -80,7 +80,7 @@ export async function runServe(options: ServeOptions): Promise<number> {
           `zooscope: warning: ${options.host} can be reached from other machines, and what passes is not encrypted\n`,
         );
       }
-      // Not waited for when the end comes first.
+      // Stop waiting for the startup if a shutdown is requested first.
       await Promise.race([
         app.chooseStart(options.connect, { ...wayOf(options), onFirstRun: () => options.stderr(FIRST_RUN) }),
         aborted(signal),

@@ -1,18 +1,26 @@
-/** Where the app is served from a data directory, for those who find it taken. No secret: a browser that is there already gets in. */
+/**
+ * Records the web host's address in the data directory, so that a second instance can tell the user where the app is
+ * running. The file contains no token, so only a browser that is already signed in can use the address.
+ */
 
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 const fileIn = (dataDirectory: string): string => join(dataDirectory, 'address');
 
-/** @param url its token is left out @returns takes it back */
+/**
+ * Writes the address file.
+ *
+ * @param url The app's URL. Only its origin is written, without the token.
+ * @returns A function that removes the file.
+ */
 export async function tellAddress(dataDirectory: string, url: string): Promise<() => Promise<void>> {
   const file = fileIn(dataDirectory);
   await writeFile(file, `${process.pid} ${new URL(url).origin}\n`, { mode: 0o600 }).catch(() => undefined);
   return () => rm(file, { force: true }).catch(() => undefined);
 }
 
-/** The address where it is served now; null where nobody has said one, or who did is gone. */
+/** Returns the address at which the app is being served, or null if none is recorded or its process has exited. */
 export async function toldAddress(dataDirectory: string): Promise<string | null> {
   const text = await readFile(fileIn(dataDirectory), 'utf8').catch(() => '');
   const [, pid = '', origin = ''] = /^(\d+) (http\S+)\n$/.exec(text) ?? [];

@@ -7,7 +7,7 @@ import type { BrowserWindow } from 'electron';
  * shown, because the window has no content before that.
  */
 export function createActivator(window: BrowserWindow): () => void {
-  // isVisible() cannot tell this, because it is also false for a minimized or hidden window.
+  // isVisible() is not enough, because it is also false for a minimized or hidden window.
   let wasShown = false;
   window.once('show', () => {
     wasShown = true;

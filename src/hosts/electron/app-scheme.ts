@@ -1,4 +1,4 @@
-/** The view's own scheme: files of the build, nothing else, each with the security headers. */
+/** Serves the renderer under a custom URL scheme. Only the built files are served, each with the security headers. */
 
 import { readFile } from 'node:fs/promises';
 import type { CustomScheme } from 'electron';
@@ -8,22 +8,25 @@ import type { StaticFiles } from '../../app/node/static-files.ts';
 export const SCHEME = 'app';
 const HOST = 'zooscope';
 
-/** The first page. */
+/** The URL that the window loads at startup. */
 export const START_URL = `${SCHEME}://${HOST}/index.html`;
 
-/** To be registered before the app is ready. `standard` gives it an origin, `secure` what only secure pages may use. */
+/**
+ * The scheme's privileges, which must be registered before the app is ready. `standard` gives pages an origin, and
+ * `secure` makes them a secure context.
+ */
 export const APP_SCHEME: CustomScheme = {
   scheme: SCHEME,
   privileges: { standard: true, secure: true, supportFetchAPI: true, corsEnabled: true, codeCache: true },
 };
 
-/** Whether a URL is one of our own pages. */
+/** Whether a URL belongs to the app's own renderer. */
 export function isOurPage(url: string): boolean {
   const parsed = URL.canParse(url) ? new URL(url) : null;
   return parsed?.protocol === `${SCHEME}:` && parsed.host === HOST;
 }
 
-/** Answers requests under the scheme. */
+/** Creates the protocol handler for the app's scheme. */
 export function appSchemeHandler(files: StaticFiles): (request: Request) => Promise<Response> {
   return async ({ url, method }) => {
     const file =

@@ -1,6 +1,7 @@
 /**
- * What reaches the app from outside: links and export files, by its command line or, on macOS, by events. The page
- * shows them and does nothing by itself. Must hold: nothing that comes before there is a page is lost.
+ * Collects the links and export files that the operating system asks the app to open, from the command line or from
+ * macOS events. The renderer only shows them and takes no action automatically. Requests that arrive before the
+ * renderer exists are queued.
  */
 
 import { isAbsolute, join } from 'node:path';
@@ -9,10 +10,11 @@ import type { App } from 'electron';
 import type { Arrival } from '../../app/contract/window.ts';
 
 /**
- * The links and exports among arguments; all else is for Chromium, or nobody. A name needs the ending of an export, since
- * our own program is an argument too; a `file:` address is meant whatever its ending: desktops give files so (`%U`).
+ * Extracts the links and export files from command-line arguments, and ignores all other arguments. A plain path must
+ * have the extension of an export, because the app's own script is also an argument. A `file:` URL is accepted with any
+ * extension, because desktop environments pass files that way (`%U`).
  *
- * @param folder where relative names begin
+ * @param workingDirectory The base for relative paths.
  */
 export function arrivalsIn(args: readonly string[], folder: string): Arrival[] {
   return args.flatMap((arg): Arrival[] => {
@@ -23,7 +25,9 @@ export function arrivalsIn(args: readonly string[], folder: string): Arrival[] {
   });
 }
 
-/** One that names no file here stays as it is: opening it says so. */
+/**
+ * Converts a `file:` URL to a path. An invalid URL is returned unchanged, so that the error appears when it is opened.
+ */
 function fileOfAddress(address: string): string {
   try {
     return fileURLToPath(address);
@@ -32,7 +36,9 @@ function fileOfAddress(address: string): string {
   }
 }
 
-/** The arguments of the app's next start: its own, with what has arrived in the place of what came with this start. */
+/**
+ * Returns the arguments for relaunching the app: the current ones, with their links and files replaced by `requests`.
+ */
 export function argumentsAfter(own: readonly string[], arrived: readonly Arrival[]): string[] {
   const left = own.filter((arg) => arrivalsIn([arg], '/').length === 0);
   return [
@@ -44,9 +50,10 @@ export function argumentsAfter(own: readonly string[], arrived: readonly Arrival
 }
 
 /**
- * Collects links and files from the start, because macOS or a second instance can send them before there is a window.
+ * Collects open requests from startup onwards, because macOS or a second instance can send them before there is a
+ * window.
  *
- * @returns sets the receiver of those that were collected and of all later ones
+ * @returns A function that sets the receiver for the queued requests and all later ones.
  */
 export function collectArrivals(app: App, first: readonly Arrival[]): (give: (arrival: Arrival) => void) => void {
   const early = [...first];

@@ -1,8 +1,8 @@
-/** The names of the IPC channels between the preload and the main process: the one door. */
+/** Defines the only IPC channels between the preload script and the main process. */
 
-/** Page to main: serve me. */
+/** The renderer uses this channel to ask the main process for an RPC session. */
 export const OPEN = 'zooscope:open';
-/** Both ways: one frame. */
+/** Carries one RPC frame in either direction. */
 export const FRAME = 'zooscope:frame';
-/** Main to page: no longer served, with the reason. */
+/** The main process uses this channel to tell the renderer that its RPC session has ended, and why. */
 export const CLOSED = 'zooscope:closed';

@@ -1,4 +1,7 @@
-/** The system's file dialogs. They are modal to the window, and the user is asked once before a file is replaced. */
+/**
+ * Shows the system's file dialogs. They are modal to the window, and the user is asked exactly once before a file is
+ * replaced.
+ */
 
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -18,7 +21,7 @@ export interface FileDialogs extends Pick<HostWindow, 'choosePath' | 'saveFile'>
 
 interface SaveTarget {
   readonly file: string;
-  /** The file exists, and the user agreed to replace it. */
+  /** Whether the file exists and the user agreed to replace it. */
   readonly replace: boolean;
 }
 

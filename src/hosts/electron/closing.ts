@@ -1,7 +1,7 @@
 /**
- * How the window closes: by its button, by a menu or its keys, by a signal, or since the system ends. Each way comes
- * down to the window's `close`, which waits until the page has said that nothing is lost, or a person that it may be.
- * Must hold: nobody is asked twice, and a page that does not answer keeps no window open.
+ * Guards the closing of the window, whether by its button, a menu, a shortcut, a signal or a system shutdown. All of
+ * these lead to the window's `close` event, which waits until the renderer confirms that no work is lost or the user
+ * accepts the loss. The user is never asked twice, and an unresponsive renderer never keeps the window open.
  */
 
 import type { EventEmitter } from 'node:events';
@@ -11,10 +11,10 @@ import type { Texts } from './texts.ts';
 
 export interface ClosingOptions {
   readonly app: App;
-  /** Electron's types leave out that its `shutdown` can be prevented. */
+  /** Typed as an EventEmitter because Electron's types do not show that the `shutdown` event can be prevented. */
   readonly powerMonitor: EventEmitter;
   readonly desk: WindowDesk;
-  /** Jobs that end with the app. */
+  /** Returns the number of jobs that would stop if the app exits. */
   readonly jobs: () => number;
   readonly texts: () => Texts;
   /** Restores and focuses the window, so that the user sees a dialog that is attached to it. */
@@ -22,11 +22,11 @@ export interface ClosingOptions {
 }
 
 export interface Closing {
-  /** A person has been asked already. */
+  /** Closes the window without asking. Use this if the user has already confirmed. */
   readonly leave: () => void;
 }
 
-/** Guards the window until it is closed. */
+/** Installs the handlers that ask for confirmation before the window closes. */
 export function careForClosing(window: BrowserWindow, options: ClosingOptions): Closing {
   const { app, powerMonitor, desk, jobs } = options;
   let allowed = false;
@@ -35,11 +35,11 @@ export function careForClosing(window: BrowserWindow, options: ClosingOptions): 
 
   const leave = (): void => {
     allowed = true;
-    // Without the page's consent, for which a page that hangs is waited for in vain. The app ends with its last window.
+    // Use destroy(), because close() would wait for a renderer that may hang. The app exits with its last window.
     if (!window.isDestroyed()) window.destroy();
   };
   const ask = async (): Promise<void> => {
-    // Asked anew although an answer is waited for: a page may hang since then.
+    // Repeat the request even if one is pending, because the renderer may have started to hang since then.
     const answered = desk.mayClose();
     if (asking) return;
     asking = true;
@@ -63,7 +63,7 @@ export function careForClosing(window: BrowserWindow, options: ClosingOptions): 
   window.webContents.on('will-prevent-unload', (event) => {
     if (allowed) event.preventDefault();
   });
-  // Windows shuts down or logs off; it waits for nobody unless it is told to at once.
+  // Windows is shutting down or logging off. It waits for the app only if the event is prevented synchronously.
   window.on('query-session-end', (event) => {
     if (desk.unsaved === 0 && jobs() === 0) return;
     event.preventDefault();
@@ -71,7 +71,7 @@ export function careForClosing(window: BrowserWindow, options: ClosingOptions): 
   });
   // On Linux, Electron takes no shutdown lock and emits no `shutdown` if that is the first event that gets a listener.
   powerMonitor.on('resume', () => undefined);
-  // Linux and macOS: with this they wait a moment, so that sessions can say goodbye.
+  // On Linux and macOS, preventing the event delays the shutdown briefly, so that sessions can be closed.
   powerMonitor.on('shutdown', (event: { preventDefault(): void }) => {
     event.preventDefault();
     app.quit();
@@ -86,7 +86,11 @@ export function careForClosing(window: BrowserWindow, options: ClosingOptions): 
   return { leave };
 }
 
-/** The page cannot ask any more. @returns whether to close */
+/**
+ * Asks the user with a native dialog, because the renderer is unresponsive.
+ *
+ * @returns Whether to close the window.
+ */
 async function askInItsPlace(
   window: BrowserWindow,
   edits: number,

@@ -1,6 +1,6 @@
 /**
- * The desktop app from `ready` to its end: composes the app, opens the door, shows the window.
- * Must hold: sessions and local servers are closed before the process ends, however the end begins.
+ * Runs the desktop app from Electron's `ready` event onwards: composes the app, starts the IPC server and shows the
+ * window. Sessions and local servers are always closed before the process exits.
  */
 
 import { join } from 'node:path';
@@ -52,13 +52,15 @@ export interface DesktopOptions {
   readonly files: AppFiles;
   readonly dataDirectory: string;
   readonly logger: Logger;
-  /** Where the logger writes. */
+  /** The path of the log file. */
   readonly logFile: string;
-  /** Hands over what reaches the app from outside, from the beginning. */
+  /** Sets the receiver for the links and files that the app is asked to open, including those queued since startup. */
   readonly arrivals: (give: (arrival: Arrival) => void) => void;
 }
 
-/** Runs it; resolves once the window is there, or the process is about to end. */
+/**
+ * Starts the desktop app. Resolves once the window exists, or when startup has failed and the process is about to exit.
+ */
 export async function startDesktop(options: DesktopOptions): Promise<void> {
   try {
     await show(options);
@@ -77,7 +79,7 @@ async function show(options: DesktopOptions): Promise<void> {
   lockDownSession(session.defaultSession);
   protocol.handle(SCHEME, appSchemeHandler(await listStaticFiles(files.view)));
 
-  // The page opens the first file dialog, long after `texts` is assigned.
+  // The callback is safe, because `texts` is assigned long before the renderer can open a file dialog.
   const composed = await compose(options, () => texts());
   const closeDoor = openIpcDoor({ ipcMain, openDoor: composed.openDoor, logger, isOurPage });
   const windowStore = nodeStore(join(dataDirectory, 'window.json'));
@@ -188,7 +190,11 @@ function compose({ files, dataDirectory, logger, logFile }: DesktopOptions, text
   });
 }
 
-/** Menus and questions of the system in the app's language, its frames in the app's theme. @returns the texts as they are now */
+/**
+ * Keeps the native menus and dialogs in the app's language, and the window frame in the app's theme.
+ *
+ * @returns A function that returns the current texts.
+ */
 async function speakAsTheApp(own: CallDoor, desk: WindowDesk): Promise<() => Texts> {
   let texts = textsIn('system', app.getPreferredSystemLanguages());
   let menus: readonly PageMenu[] = [];
@@ -216,7 +222,7 @@ async function speakAsTheApp(own: CallDoor, desk: WindowDesk): Promise<() => Tex
   return () => texts;
 }
 
-/** Holds the end of the app up until everything is closed. */
+/** Delays quitting until `close` has finished. */
 function endCleanly(close: () => Promise<void>): void {
   let closed = false;
   app.on('window-all-closed', () => app.quit());

@@ -1,2 +1,2 @@
-/** Only desktop packages bring it (build/package.json); updates.ts says what it uses of it. */
+/** Only the desktop packages install this module. The `Updater` interface declares the parts that the app uses. */
 declare module 'electron-updater';

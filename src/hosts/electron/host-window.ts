@@ -1,4 +1,4 @@
-/** What the page can ask of the system around its window. */
+/** Implements the native functions that the renderer can call: file dialogs, the manual, logs and diagnostics. */
 
 import { readFile } from 'node:fs/promises';
 import { release } from 'node:os';
@@ -10,7 +10,7 @@ import type { HostWindow } from '../../app/service/ports.ts';
 export interface HostWindowOptions {
   readonly shell: Pick<Shell, 'showItemInFolder'>;
   readonly logFile: string;
-  /** Of Zooscope. */
+  /** The version of Zooscope. */
   readonly version: string;
   readonly language: string;
   readonly manualDirectory: string;

@@ -1,7 +1,7 @@
 /**
- * The one door from windows into the main process. A window is served from its `open` until it navigates, closes,
- * crashes or misbehaves.
- * Must hold: nothing is taken from a frame that is not the main frame of one of our own pages.
+ * Accepts RPC connections from windows, and is their only entry point into the main process. A window is served from
+ * its open message until it navigates, closes, crashes or sends a malformed frame. Messages are accepted only from the
+ * main frame of the app's own pages.
  */
 
 import type { IpcMain, IpcMainEvent, WebContents } from 'electron';
@@ -13,7 +13,7 @@ export interface IpcDoorOptions {
   readonly ipcMain: IpcMain;
   readonly openDoor: OpenDoor;
   readonly logger: Logger;
-  /** Whether a page at this URL is ours. */
+  /** Whether a URL belongs to the app's own renderer. */
   readonly isOurPage: (url: string) => boolean;
 }
 
@@ -23,13 +23,17 @@ interface NavigationStart {
   readonly isSameDocument: boolean;
 }
 
-/** A window that is being served. */
+/** The RPC connection of one window. */
 interface Served {
   receive(frame: unknown): void;
   end(): void;
 }
 
-/** Listens for windows. @returns stops, and ends what is served */
+/**
+ * Starts listening for windows.
+ *
+ * @returns A function that stops listening and ends all connections.
+ */
 export function openIpcDoor(options: IpcDoorOptions): () => void {
   const { ipcMain, openDoor, logger, isOurPage } = options;
   const served = new Map<number, Served>();
@@ -61,7 +65,11 @@ export function openIpcDoor(options: IpcDoorOptions): () => void {
   };
 }
 
-/** A window as a channel. @param ended called once, when it is no longer served */
+/**
+ * Creates the RPC channel for a window.
+ *
+ * @param onEnded Called once when the channel ends.
+ */
 function windowChannel(
   contents: WebContents,
   isOurPage: (url: string) => boolean,
@@ -85,8 +93,8 @@ function windowChannel(
     if (open && !contents.isDestroyed()) contents.send(CLOSED, reason);
     end();
   };
-  // Also a reload. At its start, since the next page may ask to be served before its end is told; and with a word,
-  // since a navigation that comes to nothing leaves the page where it is.
+  // This also covers a reload. Close the channel when the navigation starts, because the next page may connect before
+  // the end is reported. Notify the renderer, because it stays alive if the navigation is aborted.
   const onNavigation = ({ url, isMainFrame, isSameDocument }: NavigationStart): void => {
     if (isMainFrame && !isSameDocument && isOurPage(url)) close('the page is being left');
   };

@@ -1,4 +1,7 @@
-/** Shows jobs outside of the window: in the taskbar, and as a notification where nobody looks. Keeps the machine awake for them. */
+/**
+ * Shows job progress in the taskbar, and a notification when a job ends while the window is not focused. It also
+ * prevents the machine from sleeping while jobs run.
+ */
 
 import { Notification, powerSaveBlocker, type BrowserWindow } from 'electron';
 import { keepsAwake, newlyEnded, placeOf, progressOf, type Jobs } from './jobs.ts';
@@ -6,18 +9,18 @@ import type { Texts } from './texts.ts';
 
 export interface JobSignsOptions {
   readonly texts: () => Texts;
-  /** Somebody clicked on the notification of this job. */
+  /** Called when the user clicks the notification of a job. */
   readonly onChosen: (jobId: string) => void;
 }
 
-/** @returns to be told of every change */
+/** @returns A listener that must be called whenever the jobs change. */
 export function showJobSigns(
   window: BrowserWindow,
   { texts, onChosen }: JobSignsOptions,
 ): (now: Jobs, before: Jobs) => void {
   let blocker: number | null = null;
   let shown = -1;
-  // One that is not held is collected, and its click comes to nothing.
+  // Hold a reference to each notification. Otherwise it is garbage collected and its click event is lost.
   const notifications = new Set<Notification>();
 
   const stayAwake = (wanted: boolean): void => {

@@ -1,23 +1,26 @@
-/** What the system is told of jobs on many nodes: how far they are, and which ended. Pure. */
+/** Derives the job information that the operating system shows: overall progress, and which jobs have finished. */
 
 import { visible } from '../../core/model/visible-text.ts';
 import type { TransferJob } from '../../app/contract/jobs.ts';
 
 export type Jobs = ReadonlyMap<string, TransferJob>;
 
-/** Nobody has gone away from a job that took less. */
+/** Shorter jobs get no notification, because the user is unlikely to have switched away. */
 const LONG_MS = 10_000;
 
-/** Whether it does something, or waits to: its end would be missed. A preview is part of its dialog. */
+/** Whether a job is running, paused or waiting. Previews do not count, because they belong to their dialog. */
 const isUnderWay = ({ state, dryRun }: TransferJob): boolean =>
   !dryRun && (state === 'running' || state === 'paused' || state === 'waiting');
 
 export const underWay = (jobs: Jobs): readonly TransferJob[] => [...jobs.values()].filter(isUnderWay);
 
-/** Whether the machine should stay awake: a paused job does nothing that sleep could break off. */
+/** Whether the machine must stay awake. Paused jobs do not count, because sleep cannot interrupt them. */
 export const keepsAwake = (jobs: Jobs): boolean => underWay(jobs).some(({ state }) => state !== 'paused');
 
-/** How far all are together, from 0 to 1, as a taskbar shows it: -1 for no job, 2 where one does not know its end. */
+/**
+ * Returns the combined progress of the active jobs for the taskbar, from 0 to 1. Returns -1 if there are no jobs, and 2
+ * (indeterminate) if a job's total is unknown.
+ */
 export function progressOf(jobs: Jobs): number {
   const all = underWay(jobs);
   if (all.length === 0) return -1;
@@ -26,7 +29,7 @@ export function progressOf(jobs: Jobs): number {
   return Math.min(1, all.reduce((sum, { nodes }) => sum + nodes, 0) / total);
 }
 
-/** Long ones that have come to an end since, by themselves. */
+/** Returns the long-running jobs that have finished or stopped since `previous`. Cancelled jobs are excluded. */
 export const newlyEnded = (now: Jobs, before: Jobs): readonly TransferJob[] =>
   underWay(before).flatMap(({ jobId }) => {
     const job = now.get(jobId);
@@ -35,7 +38,7 @@ export const newlyEnded = (now: Jobs, before: Jobs): readonly TransferJob[] =>
       : [];
   });
 
-/** The node that a job works on. */
+/** Returns the path of the znode or file that a job works on, escaped for display. */
 export function placeOf({ work }: TransferJob): string {
   if (work.kind !== 'compare') return visible(work.path);
   return visible(work.a.kind === 'live' ? work.a.path : work.a.file);

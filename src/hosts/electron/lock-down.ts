@@ -1,21 +1,21 @@
 /**
- * What pages may not do, whatever they try: leave the app, open windows, embed others, ask for permissions, reach
- * the network.
+ * Restricts what pages can do. They cannot navigate away from the app, open windows, embed web views, get extra
+ * permissions or access the network.
  */
 
 import type { App, Session, Shell, WebContents } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
 import { isOurPage } from './app-scheme.ts';
 
-/** Sites that a link of ours may lead to, in the system's browser. */
+/** The sites that the app's links may open in the system browser. */
 const LINKED_HOSTS: ReadonlySet<string> = new Set(['zookeeper.apache.org', 'github.com', 'issues.apache.org']);
 
-/** What our own page may do: copy, paste into an editor, and tell of an alarm. */
+/** The permissions of the app's own page: copying, pasting into an editor, and showing alert notifications. */
 const PERMISSIONS: ReadonlySet<string> = new Set(['clipboard-sanitized-write', 'clipboard-read', 'notifications']);
 
 const LOCAL_SCHEMES: ReadonlySet<string> = new Set(['app:', 'blob:', 'data:', 'devtools:']);
 
-/** Guards every page that is ever made. */
+/** Applies the restrictions to every page that is created from now on. */
 export function lockDownPages(app: App, shell: Shell, logger: Logger): void {
   app.on('web-contents-created', (_event, contents) => lockDownPage(contents, shell, logger));
 }
@@ -38,16 +38,20 @@ function lockDownPage(contents: WebContents, shell: Shell, logger: Logger): void
   });
 }
 
-/** https, to a site of the list, and without a name or password in it. */
+/**
+ * Whether a URL may be opened in the system browser. It must use https, name an allowed host, and have no port or
+ * credentials.
+ */
 export function mayOpenOutside(url: string): boolean {
   if (!URL.canParse(url)) return false;
   const { protocol, hostname, port, username, password } = new URL(url);
   return protocol === 'https:' && LINKED_HOSTS.has(hostname) && port === '' && username === '' && password === '';
 }
 
-/** Guards the session that all windows share. */
+/** Restricts the permissions and network access of the Electron session that all windows share. */
 export function lockDownSession(session: Session): void {
-  // Without this, dictionaries are fetched from a foreign host at the first start, although no field is checked.
+  // Without this, Chromium downloads dictionaries from an external host on first start, even though spell checking is
+  // off.
   session.setSpellCheckerLanguages([]);
   session.setPermissionRequestHandler((contents, permission, answer) => {
     answer(PERMISSIONS.has(permission) && isOurPage(contents.getURL()));

@@ -1,4 +1,6 @@
-/** The log of the desktop app, which mostly has no terminal: a file, and the one before it. */
+/**
+ * Writes the log of the desktop app, which usually has no terminal. The current file and the previous one are retained.
+ */
 
 import { appendFileSync, mkdirSync, renameSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -6,10 +8,10 @@ import { dirname } from 'node:path';
 const BYTES_MAX = 1_000_000;
 
 /**
- * Takes lines into the file; a long one begins anew, and the former is kept as `….old`. A disk that takes nothing is no
- * reason to end: the line is lost then.
+ * Returns a function that appends a line to the log file. When the file exceeds `maxBytes`, it is renamed to end in
+ * `.old` and a new one is started. A disk error only loses the line and never stops the app.
  *
- * @param now the wall clock
+ * @param now Returns the current time.
  */
 export function logFile(file: string, now: () => Date, bytesMax = BYTES_MAX): (line: string) => void {
   const size = (): number => statSync(file, { throwIfNoEntry: false })?.size ?? 0;
@@ -17,10 +19,10 @@ export function logFile(file: string, now: () => Date, bytesMax = BYTES_MAX): (l
     try {
       mkdirSync(dirname(file), { recursive: true });
       if (size() > bytesMax) tryRotate(file);
-      // At once: what was said last before a crash is what is looked for.
+      // Write synchronously, because the last lines before a crash are the most important.
       appendFileSync(file, `${now().toISOString()} ${line}`, { mode: 0o600 });
     } catch {
-      // Said on the terminal all the same.
+      // Ignore the error. The terminal logger still receives the entry.
     }
   };
 }

@@ -1,4 +1,4 @@
-/** The entry of Electron's main process: what has to be said before the app is ready. */
+/** The entry point of Electron's main process. It applies the settings that must be set before the app is ready. */
 
 import { homedir } from 'node:os';
 import { join } from 'node:path';
@@ -18,14 +18,14 @@ const { env, platform } = process;
 const directory = dataDirectory({ env, platform, home: homedir() });
 
 app.setName('Zooscope');
-// That of the installed shortcut (appId of build/electron-builder.yml): Windows shows no notification of a program without one.
+// This must match the installed shortcut (appId in build/electron-builder.yml), or Windows shows no notifications.
 if (platform === 'win32') app.setAppUserModelId('example.zooscope.Zooscope');
-// Chromium's own files beside ours, so that one directory holds all, and ZOOSCOPE_HOME moves all.
+// Put Chromium's files in the data directory, so that everything is in one place and ZOOSCOPE_HOME moves all of it.
 app.setPath('userData', join(directory, 'desktop'));
 app.enableSandbox();
 applyGtkTheme(platform, env, directory);
 protocol.registerSchemesAsPrivileged([APP_SCHEME]);
-// The terminal that the app was started from may be gone: that is no reason to end.
+// The terminal that started the app may be closed, and that must not crash the app.
 process.stderr.on('error', () => undefined);
 
 if (app.requestSingleInstanceLock()) {
@@ -47,6 +47,6 @@ if (app.requestSingleInstanceLock()) {
   // Not awaited: the app becomes ready only after this module has been evaluated (electron/electron#40719).
   void app.whenReady().then(() => startDesktop({ files, dataDirectory: directory, logger, logFile: file, arrivals }));
 } else {
-  // The first one comes to the front, and takes what this one was given.
+  // Another instance is running. It comes to the front and receives this instance's arguments.
   app.quit();
 }

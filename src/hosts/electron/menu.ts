@@ -1,6 +1,6 @@
 /**
- * The menus of the system. Must hold: no key of theirs closes the window or loads its page anew, since keys that the
- * page does not take come here.
+ * Builds the native menus. No menu shortcut may close the window or reload the page, because any key that the renderer
+ * does not handle reaches these menus.
  */
 
 import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron';
@@ -9,21 +9,21 @@ import type { Texts } from './texts.ts';
 
 const SEPARATOR: MenuItemConstructorOptions = { type: 'separator' };
 
-/** Alt with one of these letters opens a menu on Windows and Linux. Alt+W is not free: it closes a tab. */
+/** Alt plus one of these letters opens a menu on Windows and Linux. Alt+W is not available, because it closes a tab. */
 export const MNEMONICS = { file: 'F', edit: 'E', node: 'N', view: 'V', go: 'G', help: 'H' } as const;
 
 export interface MenuOptions {
-  /** process.platform: macOS takes the shortcuts of text fields from the menu, and has one of the app. */
+  /** The value of `process.platform`. macOS has an app menu, and its text fields get their shortcuts from the menu. */
   readonly platform: string;
   readonly texts: Texts;
-  /** The page's commands; none before it has begun. */
+  /** The renderer's menus. Empty until the renderer has started. */
   readonly menus: readonly PageMenu[];
   readonly choose: (command: string) => void;
   /** macOS only: sends an action, such as `undo:`, to the focused control of a native dialog. */
   readonly sendNativeAction: (action: string) => void;
 }
 
-/** The system's own items, with the page's commands around them. */
+/** Builds the application menu from the native items and the renderer's commands. */
 export function menuTemplate(options: MenuOptions): MenuItemConstructorOptions[] {
   const { platform, texts, menus, choose } = options;
   const mac = platform === 'darwin';
@@ -77,7 +77,7 @@ function createEditItems({ platform, texts, choose, sendNativeAction }: MenuOpti
 const labelOf = (menus: readonly PageMenu[], name: PageMenu['name']): string =>
   menus.find((menu) => menu.name === name)?.label ?? '';
 
-/** Both, with a line between them. */
+/** Concatenates two groups of items with a separator between them. */
 const lined = (
   first: MenuItemConstructorOptions[],
   second: MenuItemConstructorOptions[],
@@ -111,7 +111,9 @@ function itemsOf(menu: PageMenu | undefined, choose: (command: string) => void):
   return (menu?.groups ?? []).map((group) => group.map((entry) => itemOf(entry, choose))).reduce(lined, []);
 }
 
-/** The keys are only shown: the page takes them itself, so that a command never runs twice. */
+/**
+ * The shortcut is only displayed, not registered. The renderer handles the keys itself, so a command never runs twice.
+ */
 function itemOf(
   { command, label, keys, enabled, chosen }: MenuEntry,
   choose: (command: string) => void,
@@ -125,10 +127,10 @@ function itemOf(
   };
 }
 
-/** Electron's name of keys that are written as in the page. */
+/** Converts a shortcut from the renderer's notation to an Electron accelerator. */
 const acceleratorOf = (keys: string): string => keys.replace('Mod', 'CommandOrControl').replace('Arrow', '');
 
-/** What macOS has in the menu of every app. */
+/** Returns the standard items of the macOS app menu. */
 function appItems(texts: Texts): MenuItemConstructorOptions[] {
   return [
     { role: 'about', label: texts.about },
@@ -141,7 +143,10 @@ function appItems(texts: Texts): MenuItemConstructorOptions[] {
   ];
 }
 
-/** The menu of a text field or of chosen text; empty elsewhere, and where the page shows a menu of its own. */
+/**
+ * Returns the context menu for a text field or selected text. It is empty for any other target, and is not used where
+ * the renderer shows its own menu.
+ */
 export function textMenu(
   { isEditable, selectionText, editFlags }: Pick<ContextMenuParams, 'isEditable' | 'selectionText' | 'editFlags'>,
   texts: Texts,

@@ -1,11 +1,11 @@
-/** The main process as one more view: what it has to know of the app, by the same contract as the page. */
+/** Lets the main process observe the app's settings and jobs through the same contract that the renderer uses. */
 
 import { DEFAULT_SETTINGS, type Settings } from '../../app/contract/app.ts';
 import type { TransferJob } from '../../app/contract/jobs.ts';
 import type { CallDoor } from '../../app/node/view-session.ts';
 import type { Jobs } from './jobs.ts';
 
-/** Tells the settings now, and whenever they change. */
+/** Calls the listener with the current settings, and again whenever they change. */
 export async function followSettings(door: CallDoor, tell: (settings: Settings) => void): Promise<void> {
   door.onEvent((name, payload) => {
     if (name === 'settings.changed') tell(payload as Settings);
@@ -15,10 +15,11 @@ export async function followSettings(door: CallDoor, tell: (settings: Settings) 
 }
 
 /**
- * Keeps the jobs on many nodes. To be called before a page can start one: those of earlier runs have ended.
+ * Tracks the app's jobs. Call this before a renderer can start a job. Jobs from earlier runs have already ended and are
+ * not loaded.
  *
- * @param tell the jobs as they are now, and as they were before
- * @returns the jobs as they are now
+ * @param listener Receives the current and the previous jobs after each change.
+ * @returns A function that returns the current jobs.
  */
 export function followJobs(door: CallDoor, tell: (now: Jobs, before: Jobs) => void): () => Jobs {
   let jobs: Jobs = new Map();

@@ -1,6 +1,6 @@
 /**
- * Keeps a page in the window. A page that crashes or hangs takes nothing along: sessions and jobs live in the main
- * process, so it is loaded again. Must hold: it is not loaded again and again without a person.
+ * Reloads a renderer that has crashed or hangs. Sessions and jobs survive, because they live in the main process. After
+ * repeated failures, the user is asked instead of reloading in a loop.
  */
 
 import { setImmediate } from 'node:timers/promises';
@@ -8,7 +8,7 @@ import { dialog, type BrowserWindow } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
 import type { Texts } from './texts.ts';
 
-/** ERR_ABORTED: another load took the place of this one, as a reload does. */
+/** Chromium's error code for a load that was replaced by another one, for example by a reload. */
 const ABORTED = -3;
 const LOADS_MAX = 3;
 const WITHIN_MS = 60_000;
@@ -16,17 +16,17 @@ const WITHIN_MS = 60_000;
 export interface PageCareOptions {
   readonly texts: () => Texts;
   readonly logger: Logger;
-  /** The first page of all could not be shown. */
+  /** Called if the very first load of the page fails. */
   readonly onNeverShown: (reason: string) => void;
-  /** The page is gone with what was typed into it; it is loaded again, or a person is asked. */
+  /** Called when the renderer has crashed and its unsaved input is lost, before it is reloaded or the user is asked. */
   readonly onCrashed: () => void;
   /** Restores and focuses the window, so that the user sees a dialog that is attached to it. */
   readonly activate: () => void;
-  /** The person has had enough. */
+  /** Called if the user chooses to quit after repeated crashes. */
   readonly quit: () => void;
 }
 
-/** Watches over the window's page until the window is closed. To be called before it is loaded. */
+/** Handles crashes, hangs and load failures of the window's renderer. Call this before loading the page. */
 export function careForPage(window: BrowserWindow, options: PageCareOptions): void {
   const { webContents } = window;
   const { logger, onNeverShown } = options;
@@ -76,7 +76,7 @@ export function careForPage(window: BrowserWindow, options: PageCareOptions): vo
   });
 }
 
-/** @returns whether the page is to be loaded again */
+/** @returns Whether the user wants to reload the page. */
 async function askAfterCrashes(
   window: BrowserWindow,
   { crashed, crashedText, loadAgain, quit }: Texts,
@@ -93,7 +93,7 @@ async function askAfterCrashes(
   return response === 0;
 }
 
-/** Asks while the page hangs; the question goes when the page answers again. */
+/** Asks the user whether to wait or reload. The dialog closes automatically if the renderer responds again. */
 async function askWhenHung(
   window: BrowserWindow,
   { unresponsive, unresponsiveText, wait, loadAgain }: Texts,
@@ -111,6 +111,6 @@ async function askWhenHung(
     signal: abort.signal,
   });
   window.off('responsive', answers);
-  // Its end is told as that of any page that crashed.
+  // The forced crash triggers the normal crash handling, which reloads the page.
   if (response === 1 && !abort.signal.aborted && !window.isDestroyed()) window.webContents.forcefullyCrashRenderer();
 }

@@ -1,6 +1,6 @@
 /**
- * The sandboxed preload: shows the page a bridge of five functions. Neither `ipcRenderer` nor an event object ever
- * reaches the page.
+ * The sandboxed preload script. It exposes a bridge of five functions to the page, and never exposes `ipcRenderer` or
+ * an event object.
  */
 
 import { contextBridge, ipcRenderer, webUtils, type IpcRendererEvent } from 'electron';

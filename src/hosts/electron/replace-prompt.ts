@@ -26,9 +26,10 @@ export interface DialogEnvironment {
 }
 
 /**
- * The dialogs of Windows, macOS, the XDG portal and GTK 4 always ask, and do so after they append an extension. GTK 3
- * asks only with `showOverwriteConfirmation`, which Electron 41 ignores. That option is therefore never passed, and the
- * app asks instead. When in doubt the result is false, because a second question does less harm than none.
+ * Whether the system's save dialog asks before replacing a file. The dialogs of Windows, macOS, the XDG portal and GTK
+ * 4 always ask, after appending any extension. GTK 3 asks only with `showOverwriteConfirmation`, which Electron 41
+ * ignores, so the app never passes that option and asks itself. When in doubt this returns false, because asking twice
+ * is safer than not asking.
  */
 export async function systemConfirmsReplace(environment: DialogEnvironment): Promise<boolean> {
   if (environment.platform === 'win32' || environment.platform === 'darwin') return true;

@@ -1,6 +1,6 @@
 /**
- * Electron's safeStorage: it opens what earlier releases of the desktop app stored, and keeps the key of the secrets
- * where the system's keychain cannot be reached otherwise.
+ * Uses Electron's safeStorage for two purposes: to decrypt the secrets that earlier releases stored, and to protect the
+ * key of the secret store if the system keychain is not otherwise accessible.
  */
 
 import type { SafeStorage } from 'electron';
@@ -15,16 +15,21 @@ const Document = v.object({ schema: v.literal(VERSION), secrets: v.record(v.stri
 
 export interface SafeStorageOptions {
   readonly safeStorage: SafeStorage;
-  /** process.platform */
+  /** The value of `process.platform`. */
   readonly platform: string;
 }
 
-/** Where Linux has no keychain, Electron can only obfuscate with a key that everybody knows. */
+/**
+ * Whether safeStorage can only obfuscate data with a publicly known key, which is the case on Linux without a keychain.
+ */
 function isObfuscation({ safeStorage, platform }: SafeStorageOptions): boolean {
   return platform === 'linux' && ['basic_text', 'unknown'].includes(safeStorage.getSelectedStorageBackend());
 }
 
-/** To be called once the app is ready: before that, Linux has not chosen its keychain. */
+/**
+ * Creates a keychain that is backed by safeStorage. Call this after the app is ready, because the Linux backend is not
+ * selected before then.
+ */
 export function safeStorageKeychain(options: SafeStorageOptions): Keychain {
   const { safeStorage } = options;
   return {
@@ -40,12 +45,12 @@ export function safeStorageKeychain(options: SafeStorageOptions): Keychain {
 }
 
 export interface FormerOptions extends SafeStorageOptions {
-  /** secrets.json */
+  /** The store for secrets.json. */
   readonly store: Store;
   readonly logger: Logger;
 }
 
-/** What releases up to 0.1.0 of the desktop app stored. To be called once the app is ready. */
+/** Gives access to the secrets that desktop releases up to 0.1.0 stored. Call this after the app is ready. */
 export function formerDesktopSecrets(options: FormerOptions): FormerSecrets {
   const { safeStorage, store, logger } = options;
   if (isObfuscation(options)) safeStorage.setUsePlainTextEncryption(true);
@@ -63,7 +68,7 @@ export function formerDesktopSecrets(options: FormerOptions): FormerSecrets {
       return new Map(
         all.flatMap(([name, encrypted]) => {
           const secret = decrypted(safeStorage, encrypted);
-          // The keychain's key is another one by now: a new machine, a new user.
+          // Decryption fails if the keychain's key has changed, for example on a new machine or for a new user.
           if (secret === null)
             logger.log('warn', 'a password of an earlier release can no longer be decrypted; it stays in secrets.json');
           return secret === null ? [] : [[name, secret]];

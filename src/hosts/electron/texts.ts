@@ -1,6 +1,6 @@
 /**
- * What the main process says to people by itself: menus, and questions of the system while the page cannot ask. All else
- * is said by the page.
+ * The translations for the main process: native menus, and the dialogs that it shows when the renderer cannot. All
+ * other texts belong to the renderer.
  */
 
 import type { Settings } from '../../app/contract/app.ts';
@@ -30,7 +30,7 @@ interface Texts {
   readonly close: string;
   readonly cancel: string;
   readonly loses: string;
-  /** One of both is not 0. */
+  /** Describes what closing the app would lose. At least one of the two counts is positive. */
   readonly losesText: (edits: number, jobs: number) => string;
   readonly jobDone: string;
   readonly jobStopped: string;
@@ -42,7 +42,7 @@ interface Texts {
   readonly showAll: string;
   readonly update: (version: string) => string;
   readonly updateText: string;
-  /** Windows: the installer ends every process of the app. */
+  /** Shown on Windows only, where the installer stops every process of the app. */
   readonly updateEndsServers: string;
   readonly install: string;
   readonly later: string;
@@ -170,7 +170,11 @@ const zhCn: Texts = {
   replaceDetail: (directory) => `该文件位于 ${directory}。其现有内容将会丢失。`,
 };
 
-/** @param system the system's languages, the first wish first */
+/**
+ * Returns the texts for the configured language.
+ *
+ * @param systemLanguages The system's languages in order of preference.
+ */
 export function textsIn(language: Settings['language'], system: readonly string[]): Texts {
   if (language !== 'system') return language === 'en' ? en : zhCn;
   return /^zh\b/i.test(system[0] ?? '') ? zhCn : en;

@@ -1,7 +1,7 @@
 /**
- * Newer versions of the installed desktop app. A package that was made with an address to look at has app-update.yml
- * beside its archive; without it nothing is loaded and nobody is asked, as in a checkout.
- * Must hold: nothing is fetched before a person has agreed, and nothing installed before the app ends.
+ * Offers updates for the installed desktop app. Only a package built with an update URL has an app-update.yml next to
+ * its archive. Without that file, as in a checkout, no check is made. Nothing is downloaded until the user agrees, and
+ * nothing is installed until the app exits.
  */
 
 import { existsSync } from 'node:fs';
@@ -11,37 +11,40 @@ import type { Logger } from '../../core/base/logger.ts';
 import { errorMessage } from '../../core/base/thrown.ts';
 import type { Texts } from './texts.ts';
 
-/** What is used of electron-updater, which only desktop packages bring: build/package.json. */
+/** The parts of electron-updater that the app uses. Only the desktop packages install that module. */
 export interface Updater {
   autoDownload: boolean;
   allowPrerelease: boolean;
   logger: unknown;
-  /** @returns null where this app cannot be updated */
+  /** @returns null if this installation cannot be updated. */
   checkForUpdates(): Promise<{
     readonly isUpdateAvailable: boolean;
     readonly updateInfo: { readonly version: string };
   } | null>;
-  /** It is installed when the app has ended. */
+  /** Downloads the update, which is installed after the app exits. */
   downloadUpdate(): Promise<unknown>;
 }
 
 export interface UpdateOptions {
   readonly texts: () => Texts;
   readonly logger: Logger;
-  /** Where a package has the files beside its archive; Electron's own when absent. */
+  /** The package's resources directory. Defaults to `process.resourcesPath`. */
   readonly resources?: string;
   readonly load?: () => Promise<Updater>;
 }
 
-/** Looks once, asks if there is a newer version, and fetches it. What fails is logged: the next start tries again. */
+/**
+ * Checks once for a newer version, asks the user, and downloads it. Failures are only logged, and the next start tries
+ * again.
+ */
 export async function offerUpdate(window: BrowserWindow, options: UpdateOptions): Promise<void> {
   const { texts, logger, resources = process.resourcesPath as string | undefined, load = loadUpdater } = options;
   if (resources === undefined || !existsSync(join(resources, 'app-update.yml'))) return;
   try {
     const updater = await load();
     updater.autoDownload = false;
-    updater.allowPrerelease = false; // On GitHub a release candidate would be offered later candidates alone, never the release.
-    updater.logger = null; // It would write to the console.
+    updater.allowPrerelease = false; // Otherwise GitHub never offers a release candidate the final release.
+    updater.logger = null; // The default logger writes to the console.
     const found = await updater.checkForUpdates();
     if (found?.isUpdateAvailable !== true || window.isDestroyed()) return;
     const { update, updateText, updateEndsServers, install, later } = texts();

@@ -1,4 +1,4 @@
-/** Where the window was, for the next start. */
+/** Saves the window's position and size for the next start. */
 
 import type { Rectangle } from 'electron';
 import * as v from 'valibot';
@@ -13,15 +13,21 @@ const WindowState = v.object({
 });
 
 export interface WindowPlace {
-  /** Null: let the system choose where. */
+  /** Null lets the system choose the position. */
   readonly bounds: Rectangle | null;
   readonly maximized: boolean;
 }
 
-/** So much of the window has to be on a screen for it to be put back there, pixels. */
+/**
+ * The saved position is restored only if at least this many pixels of the window are on a screen in both directions.
+ */
 const SEEN_MIN = 100;
 
-/** @param screens the work areas of the screens that there are now */
+/**
+ * Loads the saved position and size. The bounds are discarded if they are no longer on a screen.
+ *
+ * @param screens The work areas of the current screens.
+ */
 export async function loadWindowPlace(store: Store, screens: readonly Rectangle[]): Promise<WindowPlace> {
   const stored = await store.load();
   const parsed = stored.kind === 'document' ? v.safeParse(WindowState, stored.value) : null;
@@ -31,12 +37,12 @@ export async function loadWindowPlace(store: Store, screens: readonly Rectangle[
   return { bounds: seen ? bounds : null, maximized };
 }
 
-/** @throws the system's error when it cannot be saved */
+/** @throws A system error if the file cannot be written. */
 export function saveWindowPlace(store: Store, bounds: Rectangle, maximized: boolean): Promise<void> {
   return store.save({ schema: VERSION, bounds, maximized });
 }
 
-/** The smaller side of what two rectangles share; negative when they are apart. */
+/** Returns the shorter side of the intersection of two rectangles. The result is negative if they are apart. */
 function overlap(a: Rectangle, b: Rectangle): number {
   const across = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
   const down = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y);

@@ -1,4 +1,4 @@
-/** The window: how a page is run in it, and where it stands. */
+/** Creates the main window with its security settings and saved position. */
 
 import { BrowserWindow, nativeTheme, screen } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
@@ -9,12 +9,12 @@ import { loadWindowPlace, saveWindowPlace } from './window-state.ts';
 export interface WindowOptions {
   readonly preload: string;
   readonly icon: string;
-  /** Where its place is kept. */
+  /** The store for the window's position and size. */
   readonly store: Store;
   readonly logger: Logger;
 }
 
-/** Makes the window; it is shown once there is something in it, which `showPage` brings. */
+/** Creates the main window. It stays hidden until the page from `loadStartPage` is ready to show. */
 export async function makeWindow({ preload, icon, store, logger }: WindowOptions): Promise<BrowserWindow> {
   const place = await loadWindowPlace(
     store,
@@ -27,7 +27,7 @@ export async function makeWindow({ preload, icon, store, logger }: WindowOptions
     show: false,
     title: 'Zooscope',
     icon,
-    // What is seen until the page has painted, in the colour that it is going to have.
+    // Match the theme's background, because this colour is visible until the page has painted.
     backgroundColor: nativeTheme.shouldUseDarkColors ? '#16181d' : '#ffffff',
     webPreferences: {
       preload,
@@ -44,7 +44,7 @@ export async function makeWindow({ preload, icon, store, logger }: WindowOptions
     },
   });
   window.once('ready-to-show', () => {
-    // This shows the window, too.
+    // maximize() also shows the window.
     if (place.maximized) window.maximize();
     window.show();
   });
@@ -56,7 +56,7 @@ export async function makeWindow({ preload, icon, store, logger }: WindowOptions
   return window;
 }
 
-/** Loads the page. What goes wrong is told by the window's events. */
+/** Loads the renderer. Failures are reported through the window's events, so the promise never rejects. */
 export async function showPage(window: BrowserWindow): Promise<void> {
   await window.loadURL(START_URL).catch(() => undefined);
 }

@@ -1,6 +1,5 @@
 /**
- * The client as a package of its own, `zooscope/client`: a session to an ensemble on Node's sockets, and the recipes that
- * people build on it. Its page is docs/client.md.
+ * The entry point of `zooscope/client`: a ZooKeeper client for Node, and recipes that build on it. See docs/client.md.
  */
 
 import { inspect } from 'node:util';
@@ -58,9 +57,9 @@ export {
   ZooError,
 } from '../../core/model/errors.ts';
 
-/** Files of TLS: PEM, PKCS#12 or JKS; each may have a password. */
+/** The files for TLS connections, in PEM, PKCS#12 or JKS format. Each file may have a password. */
 export interface TlsOptions {
-  /** Authorities to trust. Default: the system's. */
+  /** The file with the CA certificates to trust. Defaults to the system's CA certificates. */
   readonly trustFile?: string;
   readonly certificateFile?: string;
   readonly keyFile?: string;
@@ -68,19 +67,22 @@ export interface TlsOptions {
 }
 
 export interface ConnectOptions {
-  /** Default 30,000. */
+  /** The requested session timeout. Defaults to 30,000. */
   readonly sessionTimeoutMs?: number;
-  /** Sent on each connection before anything else, e.g. `{ scheme: 'digest', auth: Buffer.from('user:password') }`. */
+  /**
+   * Credentials that are sent first on every connection, for example
+   * `{ scheme: 'digest', auth: Buffer.from('user:password') }`.
+   */
   readonly auth?: readonly AuthInfo[];
   readonly tls?: TlsOptions;
-  /** Whether a server that has lost its quorum will do. Default false. */
+  /** Whether to accept a read-only server, which has lost its quorum. Defaults to false. */
   readonly canBeReadOnly?: boolean;
-  /** Requests that are under way at once; more wait in the client. Default 128. */
+  /** The maximum number of requests in flight. Further requests are queued in the client. Defaults to 128. */
   readonly inFlightMax?: number;
   readonly signal?: CancelSignal;
 }
 
-/** What goes wrong where no promise can tell of it, such as a watcher that throws, becomes a warning of the process. */
+/** Emits a process warning for errors that no promise can report, such as a watcher that throws. */
 const logger: Logger = {
   log(level, message, { error } = {}) {
     if (level !== 'warn' && level !== 'error') return;
@@ -92,10 +94,11 @@ const logger: Logger = {
 };
 
 /**
- * Opens a session and waits for it, for as long as it takes or until the signal comes.
+ * Opens a session and waits until it is established. There is no timeout, so pass a signal to limit the wait.
  *
- * @param connectString as everywhere in ZooKeeper: `zk1:2181,zk2:2181/chroot`
- * @throws UsageError; AuthFailedError; CancelledError when the signal came first: it says why attempts failed
+ * @param connectString A standard connect string, such as `zk1:2181,zk2:2181/chroot`.
+ * @throws UsageError if the arguments are invalid, or AuthFailedError if the credentials are rejected.
+ * @throws CancelledError if the signal is aborted first. Its message says why the connection attempts failed.
  */
 export async function connect(
   connectString: string,
@@ -129,9 +132,9 @@ export async function connect(
   return client;
 }
 
-/** Of the nodes that a recipe makes. */
+/** Options for the znodes that a recipe creates. */
 export interface NodeOptions {
-  /** Default: open to everybody. */
+  /** The ACL of the new znodes. Defaults to the open ACL, which allows everything to everyone. */
   readonly acl?: readonly Acl[];
 }
 

@@ -1,4 +1,4 @@
-/** The entry of the page. */
+/** The entry point of the renderer. */
 
 // The features come first, so that their styles precede the theme's, as those of the app's components do.
 import './features.ts';

@@ -1,4 +1,6 @@
-/** What a server prints for people and scripts: for what it waits, and where it serves. */
+/**
+ * Formats the status lines that a server prints for users and scripts: what it is waiting for, and where it is serving.
+ */
 
 import { QuorumPeer } from '../../server/peer/quorum-peer.ts';
 import type { Membership } from '../../server/replication/quorum/membership.ts';
@@ -9,11 +11,13 @@ type Server = StandaloneServer | QuorumPeer;
 
 const SHOWN_MAX = 9;
 
-/** `serving on 127.0.0.1:2181, data in /data/version-2` */
+/** Formats the line that announces a ready server, such as `serving on 127.0.0.1:2181, data in /data/version-2`. */
 export const servingLine = (server: Server, directory: string): string =>
   harmless(`serving on ${shownPlaces(server)}, data in ${directory}\n`);
 
-/** Of a member that has no quorum yet; null: there is nothing to wait for. */
+/**
+ * Formats the line for an ensemble member that has no quorum yet. Returns null if the server is not waiting for one.
+ */
 export function waitingLine(server: Server, membership: Membership | null): string | null {
   if (membership === null || !(server instanceof QuorumPeer) || server.state.mode !== 'looking') return null;
   const voters = [...membership.members.values()]
@@ -23,7 +27,7 @@ export function waitingLine(server: Server, membership: Membership | null): stri
   return `waiting for a quorum of ${shown}; clients are served then, on ${shownPlaces(server)}\n`;
 }
 
-/** Where clients come, in the clear and over TLS. */
+/** Formats the server's plaintext and TLS client addresses. */
 function shownPlaces({ host, port, securePort }: Server): string {
   const plain = port < 0 ? [] : [`${shownHost(host)}:${port}`];
   return (

@@ -1,8 +1,11 @@
-/** `node out/main/server.js ... <zoo.cfg>`: starts the one file of a server with what the build has compiled of it. */
+/**
+ * The entry point for `node out/main/server.js ... <zoo.cfg>`. It runs the server bundle with the V8 code cache from
+ * the build.
+ */
 
 import { join } from 'node:path';
 import { builtCacheOf, CompiledProgram } from '../../platform/processes/code-cache.ts';
 
 const file = join(import.meta.dirname, 'server.cjs');
-// A server loads nothing but what is part of Node.
+// The server bundle imports only Node's built-in modules.
 new CompiledProgram(file, builtCacheOf(file)).run((name) => process.getBuiltinModule(name));

@@ -11,7 +11,7 @@ import { RUNTIME_NAME } from '../../platform/runtime/crypto-library.ts';
 import { nodeDigests } from '../../platform/runtime/node-digests.ts';
 import { planCipherSuites } from '../../platform/tls/cipher-suites.ts';
 
-/** @throws ConfigError if `addauth digest` could not be served */
+/** @throws ConfigError if digest authentication is enabled and the runtime does not support its algorithm. */
 export function checkDigestAlgorithm({ properties }: ZooCfg): void {
   const { digestAuthEnabled, digestAlgorithm } = readSettings(properties);
   if (!digestAuthEnabled || nodeDigests.digest(digestAlgorithm, NO_BYTES) !== null) return;
@@ -20,7 +20,7 @@ export function checkDigestAlgorithm({ properties }: ZooCfg): void {
   );
 }
 
-/** Logs where the TLS ports will deviate from the configured cipher suites. */
+/** Logs a warning for each case in which a TLS port cannot use the configured cipher suites as given. */
 export function warnAboutCipherSuites(config: ZooCfg, quorum: QuorumTlsSettings | null, logger: Logger): void {
   for (const settings of [readClientPortSettings(config).tls, quorum?.tls]) {
     if (settings == null) continue;

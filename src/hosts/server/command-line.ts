@@ -1,17 +1,17 @@
-/** The command line of a server: `[-D name=value]... [--exit-with-parent] <zoo.cfg>`. */
+/** Parses the server's command line: `[-D name=value]... [--exit-with-parent] <zoo.cfg>`. */
 
 import { UsageError } from '../../core/model/errors.ts';
 import { maskUnknownOption } from '../../core/model/mask-credentials.ts';
 
 export interface ServerCommandLine {
   readonly configFile: string;
-  /** What Apache's server takes as Java system properties. */
+  /** The `-D` options, which Apache's server would receive as Java system properties. */
   readonly defines: ReadonlyMap<string, string>;
-  /** Stop when standard input or the IPC channel to the parent closes. */
+  /** Whether to stop when standard input or the IPC channel to the parent closes. */
   readonly exitWithParent: boolean;
-  /** Where its events go: a file, or `tcp:PORT`. */
+  /** The destination of the server's event stream: a file, or `tcp:PORT`. */
   readonly events?: string;
-  /** The lab's proxy, through which it calls the other servers. */
+  /** The port of the Lab proxy, through which this server connects to the other servers. */
   readonly proxyPort?: number;
 }
 
@@ -31,10 +31,10 @@ Options:
 More in docs/server-configuration.md and docs/server-events.md.`;
 
 /**
- * Reads the arguments.
+ * Parses the server's arguments.
  *
- * @returns null when help is asked for
- * @throws UsageError one line about what is wrong
+ * @returns null if the user asked for help.
+ * @throws UsageError with a one-line message if the arguments are invalid.
  */
 export function readServerCommandLine(argv: readonly string[]): ServerCommandLine | null {
   const defines = new Map<string, string>();
@@ -71,7 +71,7 @@ export function readServerCommandLine(argv: readonly string[]): ServerCommandLin
   return { configFile, defines, exitWithParent, ...lab };
 }
 
-/** As java does: without a value it is empty. */
+/** As in Java, a property without `=value` is set to an empty string. */
 function define(defines: Map<string, string>, text: string): void {
   const at = text.indexOf('=');
   const name = at < 0 ? text : text.slice(0, at);

@@ -1,7 +1,8 @@
 /**
- * Configurations of an ensemble beside zoo.cfg, under Apache's names (QuorumPeerConfig.writeDynamicConfig,
- * editStaticConfig): `<zoo.cfg>.dynamic.next` for one that is proposed, `<zoo.cfg>.dynamic.<version>` for one that is in
- * force, which zoo.cfg names from then on; the zoo.cfg before is kept as `.bak`.
+ * Stores an ensemble's dynamic configuration next to zoo.cfg, under Apache's file names
+ * (QuorumPeerConfig.writeDynamicConfig, editStaticConfig). A proposed configuration is `<zoo.cfg>.dynamic.next`. A
+ * committed one is `<zoo.cfg>.dynamic.<version>`, and zoo.cfg is updated to refer to it. The previous zoo.cfg is saved
+ * as `.bak`.
  */
 
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -15,26 +16,27 @@ import type { ServerSpec } from '../../server/replication/quorum/server-spec.ts'
 import { propertyValue } from '../../features/local-ensemble/node/layout.ts';
 import { renameWithRetrySync } from '../../platform/files/rename.ts';
 
-/** Lines of zoo.cfg that the dynamic file stands for. */
+/** Matches the lines of zoo.cfg that the dynamic file replaces. */
 const MEMBERSHIP_LINE = /^\s*(server\.|group|weight|dynamicConfigFile|peerType)/;
 const CLIENT_LINE = /^\s*(clientPort|clientPortAddress)\s*[=:\s]/;
 const SECURE_CLIENT_LINE = /^\s*(secureClientPort|secureClientPortAddress)\s*[=:\s]/;
 const PERMISSIONS = 0o777;
 const DYNAMIC_VERSION = /\.dynamic\.([0-9a-f]{1,16})$/i;
 
-/** The version that a dynamic file's name tells; 0 when it tells none. */
+/** Returns the configuration version in the name of a dynamic file, or 0 if the name has none. */
 export function versionOfDynamicFile(name: string): bigint {
   const hex = DYNAMIC_VERSION.exec(name)?.[1];
   return hex === undefined ? 0n : BigInt(`0x${hex}`);
 }
 
 /**
- * The files beside one zoo.cfg. What cannot be written is logged: the tree and the log have it all the same.
+ * Manages the dynamic configuration files of one zoo.cfg. File errors are only logged, because the configuration is
+ * also in the data tree and the transaction log.
  *
- * @param sid of the server whose zoo.cfg it is
+ * @param sid The id of the server that the zoo.cfg belongs to.
  */
 export function configFilesOf(file: string, sid: bigint, logger: Logger): ConfigFiles {
-  // zoo.cfg has to lead to the dynamic file wherever the server is started next.
+  // Use an absolute path, so that the reference to the dynamic file works from any working directory.
   const configFile = resolve(file);
   const attempt = (what: string, write: () => void, done = 'written'): void => {
     try {
@@ -73,11 +75,15 @@ export function configFilesOf(file: string, sid: bigint, logger: Logger): Config
   };
 }
 
-/** @param own this server's line: where it says how clients find the server, zoo.cfg does not */
+/**
+ * Rewrites zoo.cfg to refer to the dynamic file.
+ *
+ * @param ownSpec This server's entry. If it has a client address, the corresponding settings are removed from zoo.cfg.
+ */
 function nameDynamicFile(configFile: string, dynamic: string, own: ServerSpec | undefined): void {
   const bytes = readFileSync(configFile);
   const before = decodeTextFile(bytes);
-  // It may hold passwords: who could not read it before cannot afterwards.
+  // Preserve the file's permissions, because it may contain passwords.
   const mode = statSync(configFile).mode & PERMISSIONS;
   const inside = [
     MEMBERSHIP_LINE,
@@ -91,7 +97,7 @@ function nameDynamicFile(configFile: string, dynamic: string, own: ServerSpec | 
   writeWhole(configFile, encodeTextFile({ ...before, text }), mode);
 }
 
-/** All or nothing, and on disk when it returns. */
+/** Replaces a file atomically, after syncing the new content to disk. */
 function writeWhole(file: string, content: string | Uint8Array, mode?: number): void {
   const temporary = `${file}.tmp`;
   const handle = openSync(temporary, 'w', mode);

@@ -1,4 +1,4 @@
-/** The directories of a server: made, locked, opened. */
+/** Creates, locks and opens a server's data directories. */
 
 import { realpath } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -17,14 +17,14 @@ export interface DataDirectories {
   release(): Promise<void>;
 }
 
-/** Where files lie below dataDir: the version of the format. */
+/** The subdirectory of dataDir that holds the files. It is named after the version of their format. */
 const VERSION = 'version-2';
 
 /**
- * Takes the directories for this process alone; two servers on one directory would ruin it.
+ * Opens the data directories and locks them for this process, because two servers would corrupt a shared directory.
  *
- * @param onStop called when `zooscope ensemble --stop` asks whoever has a directory to end
- * @throws UsageError one line, when one cannot be used or another server has it
+ * @param onStop Called when `zooscope ensemble --stop` asks the owner of a directory to stop.
+ * @throws UsageError with a one-line message if a directory is unusable or another server has locked it.
  */
 export async function openDataDirectories(
   dataDir: string,

@@ -1,7 +1,7 @@
 /**
- * Where the data are when dataDir has letters beyond ASCII. Apache's server reads zoo.cfg as Latin-1 (Properties.load),
- * so that `/data/zoë` in UTF-8 is `/data/zoÃ«` to it. Must hold: nobody who changes from that server to this one, on
- * the same zoo.cfg, finds an empty tree.
+ * Finds the data if dataDir contains non-ASCII characters. Apache's server reads zoo.cfg as Latin-1 (Properties.load),
+ * so it sees the UTF-8 path `/data/zoë` as `/data/zoÃ«`. A user who switches from that server to this one with the same
+ * zoo.cfg must not get an empty tree.
  */
 
 import { readdir } from 'node:fs/promises';
@@ -15,10 +15,10 @@ import { propertyValue } from '../../features/local-ensemble/node/layout.ts';
 const DATA = /^(snapshot|log)\./;
 
 /**
- * The configuration with the directories in which the data are.
+ * Returns the configuration with dataDir and dataLogDir set to the directories that actually contain the data.
  *
- * @param bytes of zoo.cfg
- * @param logger told of every directory that the two servers take for different ones
+ * @param bytes The raw content of zoo.cfg.
+ * @param logger Receives a warning for each path that the two servers interpret differently.
  */
 export async function withDataPlaces(config: ZooCfg, bytes: Uint8Array, logger: Logger): Promise<ZooCfg> {
   const inJava = parseProperties(decodeLatin1(bytes));

@@ -1,4 +1,7 @@
-/** A server's events as lines of JSON. Must hold: a reader that is slow or gone never holds the server up. */
+/**
+ * Writes a server's events as JSON lines. A slow or disconnected reader never blocks the server, because events are
+ * dropped instead.
+ */
 
 import { once } from 'node:events';
 import { createWriteStream } from 'node:fs';
@@ -12,10 +15,10 @@ import { fineClock } from '../../platform/runtime/fine-time.ts';
 const WAITING_BYTES_MAX = 4 * 1024 * 1024;
 
 /**
- * Opens the stream, and says `started`.
+ * Opens the event stream and writes the `started` event.
  *
- * @param target a file that is added to, or `tcp:PORT` where somebody listens on 127.0.0.1
- * @throws UsageError BadOption when it cannot be opened
+ * @param target A file to append to, or `tcp:PORT` for a listener on 127.0.0.1.
+ * @throws UsageError BadOption if the target cannot be opened.
  */
 export async function openEventStream(target: string, server: number, logger: Logger): Promise<EventSink> {
   const out = await open(target).catch((error: Error) => {

@@ -1,4 +1,4 @@
-/** What this machine and process say about themselves, for the words that show it. */
+/** Provides information about this machine and process for four-letter commands such as `envi`. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { arch, freemem, homedir, hostname, release, tmpdir, totalmem, type, userInfo } from 'node:os';
@@ -9,7 +9,7 @@ const MIB = 1024 * 1024;
 export const hostFacts: HostFacts = {
   environment: () => [
     ['host.name', hostname()],
-    // Tools that read Apache's `envi` look for it.
+    // Tools that parse Apache's `envi` output expect this key.
     ['java.version', `none (Node.js ${process.versions.node})`],
     ['node.version', process.version],
     ['node.home', process.execPath],
@@ -37,7 +37,10 @@ function userName(): string {
   }
 }
 
-/** Linux tells; elsewhere there is no answer without starting a program. */
+/**
+ * Returns the number of open file descriptors and their limit on Linux. Returns null on other systems, where this would
+ * require starting a program.
+ */
 function openFiles(): { readonly open: number; readonly max: number } | null {
   try {
     const max = /^Max open files\s+(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1];
@@ -47,7 +50,7 @@ function openFiles(): { readonly open: number; readonly max: number } | null {
   }
 }
 
-/** `Sat Nov 21 00:56:05 UTC 2026` */
+/** Formats a time like Java's Date.toString, for example `Sat Nov 21 00:56:05 UTC 2026`. */
 function formatDate(wallMs: number): string {
   const date = new Date(wallMs);
   const [day, month, dayOfMonth, year, time] = date.toString().split(' ');

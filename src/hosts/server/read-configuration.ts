@@ -1,4 +1,4 @@
-/** What a server is started with: zoo.cfg with all that it names, read before anything else is done. */
+/** Reads zoo.cfg and the files that it refers to, before the server does anything else. */
 
 import { lookup } from 'node:dns/promises';
 import { existsSync } from 'node:fs';
@@ -33,11 +33,15 @@ export interface Configuration {
   readonly file: string;
   readonly config: ZooCfg;
   readonly text: string;
-  /** null: the server stands alone. */
+  /** Null for a standalone server. */
   readonly ensemble: EnsembleConfig | null;
 }
 
-/** @throws UsageError one line, naming the file and what is wrong */
+/**
+ * Reads and validates the server's configuration.
+ *
+ * @throws UsageError with a one-line message that names the file and the problem.
+ */
 export async function readConfiguration(
   { configFile, defines }: ServerCommandLine,
   logger: Logger,
@@ -74,8 +78,8 @@ export async function readConfiguration(
 const REQUIRED_PATHS = ['dataDir', 'dataLogDir', 'dynamicConfigFile'];
 
 /**
- * Refuses to create `D:zkdata` for `dataDir=D:\zk\data`. If a server has already created it, or the setting may be
- * unused, the configuration keeps working with a warning.
+ * Rejects unescaped backslashes, so that `dataDir=D:\zk\data` does not create `D:zkdata`. If that directory already
+ * exists, or the setting may be unused, only a warning is logged.
  */
 function checkBackslashes(text: string, configFile: string, logger: Logger): void {
   for (const { key, value, isAbsolute, message } of findBackslashProblems(text)) {
@@ -86,9 +90,10 @@ function checkBackslashes(text: string, configFile: string, logger: Logger): voi
 }
 
 /**
- * Who a member of an ensemble is, and where its clients come.
+ * Reads an ensemble member's id from `myid`, and applies the client addresses from its `server.` line.
  *
- * @throws UsageError naming what myid has to hold; ConfigError
+ * @throws UsageError if `myid` is missing or unreadable. For a missing file, the message lists the valid ids.
+ * @throws ConfigError if the id or the client ports are invalid.
  */
 export async function readMember(
   config: ZooCfg,
@@ -104,12 +109,18 @@ export async function readMember(
   });
   const sid = readMyId(myid, membership);
   const own = await withClientOfLine(config, membership, sid, addressOf);
-  // A line of a version to come may have taken its clients' addresses out of reach: its vote counts without clients, too.
+  // A line written by a newer ZooKeeper version may have client addresses that this server cannot parse. Start anyway,
+  // because its vote counts even without clients.
   if (membership.members.get(sid)?.unreadClients == null) checkClientPorts(own);
   return { sid, config: own };
 }
 
-/** @returns null when no file is named @throws UsageError with file and line where it cannot be understood */
+/**
+ * Reads the JAAS configuration file.
+ *
+ * @returns Its text, or null if no file is configured.
+ * @throws UsageError with the file name and line number if the file cannot be parsed.
+ */
 export async function readJaas({ properties }: ZooCfg): Promise<string | null> {
   const name = 'java.security.auth.login.config';
   const file = properties.get(name);
@@ -127,7 +138,7 @@ export async function readJaas({ properties }: ZooCfg): Promise<string | null> {
 
 const NUMBERS_SHOWN = 9;
 
-/** `1 for zk1:2888, 2 for zk2:2888` */
+/** Lists the server ids with their addresses, for example `1 for zk1:2888, 2 for zk2:2888`. */
 function numbersOf({ members }: Membership): string {
   const all = [...members.values()].map(
     ({ sid, addresses: [address] }) =>
@@ -136,7 +147,10 @@ function numbersOf({ members }: Membership): string {
   return all.length > NUMBERS_SHOWN ? `${all.slice(0, NUMBERS_SHOWN).join(', ')} and so on` : all.join(', ');
 }
 
-/** One server line makes no ensemble, but it may say where clients come, as in the configuration of ZooKeeper's Docker image. */
+/**
+ * A single `server.` line does not form an ensemble, but it may still define the client address, as it does in
+ * ZooKeeper's Docker image.
+ */
 async function withOnlyLine(config: ZooCfg, membership: Membership | null): Promise<ZooCfg> {
   const [sid] = membership?.members.keys() ?? [];
   if (membership === null || sid === undefined) return config;
@@ -156,7 +170,7 @@ const addressOf = (host: string): Promise<string> =>
     () => host,
   );
 
-/** The file that dynamicConfigFile names; null when none is named. */
+/** Reads the file that dynamicConfigFile refers to. Returns null if that setting is absent. */
 async function readDynamic(text: string): Promise<DynamicConfig | null> {
   const file = parseProperties(text).get('dynamicConfigFile')?.trim();
   if (file === undefined) return null;

@@ -1,7 +1,6 @@
 /**
- * One embedded server as a program. In: arguments and signals. Out: one line when it serves clients, reports on standard
- * error, an exit code. Must hold: SIGTERM loses nothing that was acknowledged, and no server outlives its parent
- * when that was asked for.
+ * Runs one embedded server as a program. It prints one line once it serves clients, and logs to standard error. SIGTERM
+ * never loses an acknowledged write, and with --exit-with-parent the server never outlives its parent.
  */
 
 import { dirname, isAbsolute, resolve } from 'node:path';
@@ -47,8 +46,8 @@ const EXIT_USAGE = 2;
 /**
  * Runs a server until it is told to stop.
  *
- * @param argv without node and the script
- * @returns 0 after a clean stop, 1 when it could not go on, 2 when it could not begin
+ * @param argv The arguments, without node and the script.
+ * @returns 0 after a clean stop, 1 after a fatal error while running, or 2 if the server could not start.
  */
 export async function serverMain(argv: readonly string[]): Promise<number> {
   try {
@@ -91,7 +90,7 @@ async function runServer(line: ServerCommandLine, configuration: Configuration, 
       { directories, logger, audit, line },
       { onFailure: failed.settle, onServing: served.settle },
     );
-    // Who reads the first line may want it to end at once.
+    // Install the handlers before printing, because a script may stop the server as soon as it reads the first line.
     hearStop(line.exitWithParent, stop);
     process.stdout.write(waitingLine(server, ensemble?.membership ?? null) ?? '');
     if (ensemble === null) served.settle();
@@ -122,7 +121,10 @@ function later<T>(): Later<T> {
   return { promise, settle };
 }
 
-/** As VerifyingFileFactory: it is seldom meant, and `~` and `${HOME}` are names like others. */
+/**
+ * Warns about relative data directories, as Apache's VerifyingFileFactory does. They are rarely intended, and `~` and
+ * `${HOME}` are not expanded.
+ */
 function warnOfRelative({ dataDir, dataLogDir }: ZooCfg, logger: Logger): void {
   for (const [key, path] of Object.entries({ dataDir, ...(dataLogDir === dataDir ? {} : { dataLogDir }) })) {
     if (isAbsolute(path) || /^\.([\\/]|$)/.test(path)) continue;
@@ -141,15 +143,15 @@ interface Places {
   readonly audit: AuditFile | null;
 }
 
-/** Beside `version-2`, in the directory of the transaction logs. */
+/** Opens the audit log if it is enabled. It is stored in the transaction log directory, next to `version-2`. */
 function openAudit({ properties }: ZooCfg, directory: string, logger: Logger): AuditFile | null {
   return wantsAudit(properties) ? openAuditFile({ directory, logger }) : null;
 }
 
-/** Told what becomes of the server. */
+/** Callbacks for the server's lifecycle. */
 interface Told {
   readonly onFailure: (error: unknown) => void;
-  /** Clients are served for the first time; only of a member of an ensemble. */
+  /** Called when the server first serves clients. Only an ensemble member calls this. */
   readonly onServing: () => void;
 }
 
@@ -202,7 +204,7 @@ async function startMember(
 
 const STOP = Symbol('stop');
 
-/** @param stop called with the first signal to end, or when the parent is gone */
+/** @param stop Called on SIGTERM, SIGINT or SIGHUP, or when the parent has exited. */
 function hearStop(exitWithParent: boolean, stop: () => void): void {
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, stop);
   if (!exitWithParent) return;

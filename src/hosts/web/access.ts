@@ -1,12 +1,14 @@
 /**
- * Who may talk to the web host. A first URL carries a token, which lets a browser in and gives it two things:
- * - a cookie, for which it gets the view's files and nothing else: browsers send cookies to every port of a host, and
- *   whoever listens on another one reads them (RFC 6265, 8.5)
- * - a key, which the page keeps in its origin's storage and proves with each WebSocket; all that the app can do stands
- *   behind it. It reaches the page in exchange for a code that is good once, behind the `#` of the address.
- * Host and Origin are checked on each request, so that neither a name that somebody points at 127.0.0.1 (DNS rebinding)
- * nor another site's page gets an answer.
- * Must hold: secrets are compared in constant time; refusals say what to do and nothing about the secret.
+ * Controls access to the web host. The initial URL contains a token, for which a browser receives two credentials.
+ *
+ * The first is a cookie, which grants access only to the renderer's static files. Browsers send cookies to every port
+ * of a host, so a listener on another port can read them (RFC 6265, 8.5).
+ *
+ * The second is a key, which is required for every WebSocket and therefore for all of the app's functions. The page
+ * obtains it in exchange for a single-use code in the URL fragment, and keeps it in its origin's storage.
+ *
+ * Host and Origin are checked on every request, to block DNS rebinding and requests from other sites. Secrets are
+ * compared in constant time, and a refusal says what to do but reveals nothing about the secret.
  */
 
 import type { IncomingMessage } from 'node:http';
@@ -16,14 +18,14 @@ import { Tickets } from './tickets.ts';
 
 export type Verdict =
   | { readonly kind: 'allowed' }
-  /** The token was right: set the cookie, go there. */
+  /** The token is valid. Set the cookie and redirect to `location`. */
   | { readonly kind: 'enter'; readonly cookie: string; readonly location: string }
-  /** The code was right: this is the page's key. */
+  /** The single-use code is valid. Send the key to the page. */
   | { readonly kind: 'key'; readonly key: string }
   | { readonly kind: 'refused'; readonly status: 401 | 403; readonly reason: string };
 
 export interface AccessOptions {
-  /** As given to listen(). */
+  /** The host that was passed to listen(). */
   readonly host: string;
   readonly port: number;
 }
@@ -38,7 +40,7 @@ const OTHER_PORT =
 const refused = (status: 401 | 403, reason: string): Verdict => ({ kind: 'refused', status, reason });
 
 export class Access {
-  /** For the first URL. Good for as long as the host runs, so that a second browser can be let in. */
+  /** The token for the initial URL. It stays valid while the host runs, so that a second browser can sign in. */
   readonly token = newSecret();
   readonly #session = newSecret();
   readonly #key = newSecret();
@@ -50,17 +52,21 @@ export class Access {
     this.#options = options;
   }
 
-  /** Cookies do not know ports: two hosts on one machine need two names. */
+  /** The name includes the port, because cookies are not separated by port and two hosts may run on one machine. */
   get cookieName(): string {
     return `zooscope-${this.#options.port}`;
   }
 
-  /** A token that lets in once, and soon: for an address that others may see, such as in the list of processes. */
+  /** Issues a short-lived, single-use token. Use it for a URL that others may see, for example in the process list. */
   ticket(): string {
     return this.#tickets.issue(true);
   }
 
-  /** Judges a page, a file or a question of a page. @param url parsed, whatever base */
+  /**
+   * Decides whether to allow an HTTP request.
+   *
+   * @param url The parsed request URL. Its base is ignored.
+   */
   request(message: IncomingMessage, url: URL): Verdict {
     const wrong = this.#wrongHost(message) ?? this.#wrongOrigin(message, false);
     if (wrong !== null) return wrong;
@@ -74,13 +80,16 @@ export class Access {
     if (unknown !== null) return unknown;
     const proof = message.headers.authorization ?? '';
     if (url.pathname === KEY_PATH) return this.#keyFor(proof);
-    // A download is opened by the browser, which sends no key: its code stands for one.
+    // A download needs no key, because the browser cannot send one. Its single-use code is checked instead.
     const needsKey = url.pathname === SESSION_PATH || (url.pathname === FILES_PATH && message.method === 'POST');
     if (needsKey && !sameSecret(proof, bearer(this.#key))) return refused(401, UNKNOWN);
     return ALLOWED;
   }
 
-  /** Judges a request to open a WebSocket: unlike a page, it always tells its origin. */
+  /**
+   * Decides whether to allow a WebSocket upgrade. The Origin header is required, because browsers always send it for
+   * WebSockets.
+   */
   upgrade(message: IncomingMessage): Verdict {
     const wrong = this.#wrongHost(message) ?? this.#wrongOrigin(message, true) ?? this.#wrongCookie(message);
     if (wrong !== null) return wrong;
@@ -121,7 +130,10 @@ export class Access {
     return refused(403, 'This request came from another site.');
   }
 
-  /** The name that it was told to listen on, and the address that this connection came in by. */
+  /**
+   * Returns the accepted host names: the configured host, the connection's local address, and `localhost` for a
+   * loopback address.
+   */
   #namesOf(message: IncomingMessage): Set<string> {
     const address = (message.socket.localAddress ?? '').replace(/^::ffff:/, '');
     const names = new Set([this.#options.host.toLowerCase(), address.toLowerCase()]);
@@ -130,12 +142,12 @@ export class Access {
   }
 }
 
-/** 127.0.0.0/8, ::1 or `localhost`. */
+/** Whether a host is in 127.0.0.0/8, or is ::1 or `localhost`. */
 export function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || /^127(\.\d{1,3}){3}$/.test(host);
 }
 
-/** What a Host header names: the name in lower case, IPv6 without brackets. */
+/** Parses a Host header. The name is returned in lowercase, and an IPv6 address without brackets. */
 function hostOf(header: string): { readonly name: string; readonly port: number } | null {
   const match = /^(?:\[([0-9a-fA-F:.]+)\]|([A-Za-z0-9_.-]+))(?::(\d{1,5}))?$/.exec(header);
   return match === null ? null : { name: (match[1] ?? match[2] ?? '').toLowerCase(), port: Number(match[3] ?? '80') };

@@ -1,8 +1,7 @@
 /**
- * Files between a browser and the folder for exports of the machine where the app runs: brought for an import, taken
- * home after an export.
- * Must hold: only files of that folder are given out, to who asked for each with the page's key; what does not arrive
- * whole is removed; nothing that is there is replaced.
+ * Handles uploads (for imports) and downloads (after exports) between a browser and the export folder. Only files in
+ * that folder can be downloaded, and each download must first be requested with the page's key. An incomplete upload is
+ * deleted, and an existing file is never replaced.
  */
 
 import { createReadStream, createWriteStream } from 'node:fs';
@@ -19,7 +18,7 @@ import { Tickets } from './tickets.ts';
 
 const NAMES_TRIED_MAX = 1_000;
 const NAME_BYTES_MAX = 200;
-/** As exports that are written here: what they hold may be open to few on their servers. */
+/** Uploads get the same permissions as exports, because they may contain data that ACLs restrict on the servers. */
 const OWNER_ONLY = 0o600;
 
 export class FileDesk {
@@ -27,12 +26,17 @@ export class FileDesk {
   readonly #taken = new Tickets<string>();
   #arrivals = 0;
 
-  /** @param folder absolute; made with the first file */
+  /** @param folder The absolute path of the export folder. It is created on the first upload. */
   constructor(folder: string) {
     this.#folder = folder;
   }
 
-  /** Keeps what a browser sends. @returns where. @throws UsageError FileFailed */
+  /**
+   * Saves an uploaded file.
+   *
+   * @returns The path of the saved file.
+   * @throws UsageError FileFailed if it cannot be saved.
+   */
   async receive(message: IncomingMessage, name: string): Promise<string> {
     const part = join(this.#folder, `.arriving-${process.pid}-${++this.#arrivals}`);
     try {
@@ -47,7 +51,11 @@ export class FileDesk {
     }
   }
 
-  /** A code with which a browser takes a file home, once. @throws UsageError FileFailed */
+  /**
+   * Returns a single-use code with which a browser can download a file.
+   *
+   * @throws UsageError FileFailed if the file is missing or outside the export folder.
+   */
   async offer(file: string): Promise<string> {
     try {
       const [folder, real] = await Promise.all([realpath(this.#folder), realpath(file)]);
@@ -60,7 +68,11 @@ export class FileDesk {
     }
   }
 
-  /** @returns false when the code is used up, or the file is gone */
+  /**
+   * Sends the file that a download code refers to.
+   *
+   * @returns false if the code is invalid or the file no longer exists.
+   */
   async give(code: string, response: ServerResponse): Promise<boolean> {
     const file = this.#taken.use(code);
     const found = file === null ? null : await stat(file).catch(() => null);
@@ -68,11 +80,11 @@ export class FileDesk {
     response.writeHead(200, {
       'Content-Type': 'application/octet-stream',
       'Content-Length': found.size,
-      // RFC 6266: the plain name is for nobody who can read the other one.
+      // By RFC 6266, `filename` is only a fallback for clients that do not support `filename*`.
       'Content-Disposition': `attachment; filename="export"; filename*=UTF-8''${encodeURIComponent(basename(file)).replaceAll("'", '%27')}`,
     });
     await pipeline(createReadStream(file, { end: Math.max(0, found.size - 1) }), response).catch((error: unknown) => {
-      // A browser that goes away in the middle is no trouble.
+      // It is not an error if the browser disconnects during the download.
       if (systemCode(error) !== 'ERR_STREAM_PREMATURE_CLOSE') throw error;
     });
     return true;
@@ -83,7 +95,7 @@ export class FileDesk {
     if (bytes > bavail * bsize) throw new UsageError('FileFailed', `${this.#folder} has no room for it`);
   }
 
-  /** Gives a file its name, or the next one that is free. */
+  /** Gives an uploaded file the requested name, with a number appended if that name is in use. */
   async #name(part: string, wanted: string): Promise<string> {
     const [, stem = wanted, ending = ''] = /^(.+?)((?:\.[a-z]{1,5}){0,2})$/i.exec(wanted) ?? [];
     for (let at = 1; at <= NAMES_TRIED_MAX; at++) {
@@ -93,7 +105,8 @@ export class FileDesk {
         return file;
       } catch (error) {
         if (systemCode(error) === 'EEXIST') continue;
-        // A disk without links: nobody else is expected to take the name in this moment.
+        // The file system does not support hard links, so check and rename instead. That is not atomic, but a race is
+        // unlikely.
         if (
           await stat(file).then(
             () => true,
@@ -109,7 +122,7 @@ export class FileDesk {
   }
 }
 
-/** The last part of a name, as every file system takes it. */
+/** Returns the last segment of a path, changed so that every file system accepts it as a name. */
 function plainName(name: string): string {
   const last = name.slice(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
   const plain = last.replace(/[\p{C}:*?"<>|]+/gu, '-').replace(/^[.\s]+|[.\s]+$/g, '');

@@ -1,8 +1,11 @@
-/** A host listens on a wildcard; a browser needs an address. */
+/** Converts a wildcard listen address to an address that a browser can use. */
 
 import { networkInterfaces } from 'node:os';
 
-/** The host to put in an address: itself, or for a wildcard the first address that other machines can reach. */
+/**
+ * Returns the host to use in a URL. For a wildcard address, returns the first IPv4 address that other machines can
+ * reach.
+ */
 export function reachableHost(host: string): string {
   if (host !== '0.0.0.0' && host !== '::') return host;
   const addresses = Object.values(networkInterfaces()).flatMap((list) => list ?? []);

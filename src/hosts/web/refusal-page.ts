@@ -1,9 +1,12 @@
-/** The page that a person sees instead of the app, in both languages: a browser that was refused knows no setting. */
+/**
+ * Renders the error page that is shown instead of the app. It is bilingual, because the language setting is not
+ * available to a browser that was refused.
+ */
 
 export interface Refusal {
   readonly status: number;
   readonly title: string;
-  /** One or two sentences, already plain text. */
+  /** One or two sentences of plain text. */
   readonly text: string;
 }
 
@@ -12,7 +15,7 @@ const WHAT_TO_DO = [
   '请打开 Zooscope 启动时打印的地址；每次启动都会换一把新的密钥。',
 ] as const;
 
-/** A whole HTML page: no script, nothing loaded. */
+/** Returns a complete HTML page that has no scripts and loads no resources. */
 export function refusalPage({ status, title, text }: Refusal): string {
   const help = status === 401 || status === 403 ? WHAT_TO_DO : [];
   return `<!doctype html>

@@ -1,13 +1,16 @@
-/** Secrets by chance, and their comparison in constant time. */
+/** Generates random secrets and compares them in constant time. */
 
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 
 const SECRET_BYTES = 32;
 
-/** 43 characters that may stand in an address, a cookie and the name of a subprotocol. */
+/** Returns a random secret of 43 characters that is safe in a URL, a cookie and a WebSocket subprotocol name. */
 export const newSecret = (): string => randomBytes(SECRET_BYTES).toString('base64url');
 
-/** Compares digests, since timingSafeEqual needs equal lengths and lengths would tell something. */
+/**
+ * Compares two secrets in constant time. It hashes them first, because timingSafeEqual needs equal lengths and a length
+ * check would leak information.
+ */
 export function sameSecret(given: string, right: string): boolean {
   const digest = (text: string): Uint8Array => createHash('sha256').update(text).digest();
   return timingSafeEqual(digest(given), digest(right));

@@ -1,8 +1,7 @@
 /**
- * A view's channel over one WebSocket of the web host.
- * Must hold: what waits to be sent to one view is bounded. While answers pile up, nothing more is read from the view,
- * so that it cannot ask for more; a view that lets events pile up is cut off, and reads everything anew when it
- * comes back.
+ * Implements a renderer's channel over a WebSocket, with a limit on unsent data. While responses are backed up, reading
+ * from the socket pauses so that the renderer cannot request more. A renderer that falls behind on events is
+ * disconnected, and reloads its state when it reconnects.
  */
 
 import { WebSocket, type RawData } from 'ws';
@@ -10,11 +9,11 @@ import { decodeFrame, encodeFrame } from '../../app/node/message-pack.ts';
 import type { ViewChannel } from '../../app/node/view-session.ts';
 
 export interface ChannelLimits {
-  /** Above this many unsent bytes, reading stops until they are gone. */
+  /** Reading pauses while more than this many bytes are unsent. */
   readonly pauseBytes: number;
-  /** Above this many unsent bytes of events, the view is cut off. */
+  /** The renderer is disconnected if more than this many bytes of events are unsent. */
   readonly eventBytesMax: number;
-  /** A view that shows no sign of life for this long is cut off, ms. */
+  /** The renderer is disconnected if it sends neither a message nor a pong for this long. */
   readonly silentMs: number;
 }
 
@@ -24,22 +23,22 @@ export const CHANNEL_LIMITS: ChannelLimits = {
   silentMs: 45_000,
 };
 
-/** RFC 6455, 7.4.1 */
+/** WebSocket close codes from RFC 6455, section 7.4.1. */
 const POLICY_VIOLATION = 1008;
 const TRY_AGAIN_LATER = 1013;
 
-/** Wraps an open socket. */
+/** Creates a renderer channel on an open WebSocket. */
 export function socketChannel(socket: WebSocket, limits: ChannelLimits = CHANNEL_LIMITS): ViewChannel {
   let unsent = 0;
   let unsentEvents = 0;
 
   const close = (code: number, reason: string): void => {
-    // It may be paused, and could then not read the other side's goodbye.
+    // Resume first, because a paused socket cannot read the peer's close frame.
     socket.resume();
     socket.close(code, reason);
   };
   watchLife(socket, () => unsent, limits.silentMs);
-  // ws closes the socket after an error by itself; without a listener the process would end.
+  // ws closes the socket itself after an error. The listener only prevents an unhandled error from ending the process.
   socket.on('error', () => undefined);
 
   return {
@@ -62,7 +61,7 @@ export function socketChannel(socket: WebSocket, limits: ChannelLimits = CHANNEL
     },
     onFrame(listener) {
       socket.on('message', (data, isBinary) => {
-        // A text message, like unreadable bytes, is no frame: the session ends the view for it.
+        // A text message is treated like undecodable bytes. The null frame makes the session disconnect the renderer.
         listener(isBinary ? decodeFrame(bytesOf(data)) : null);
       });
     },
@@ -71,7 +70,10 @@ export function socketChannel(socket: WebSocket, limits: ChannelLimits = CHANNEL
   };
 }
 
-/** Asks for signs of life; while it is paused for writing, progress in writing is the sign. */
+/**
+ * Pings the renderer periodically and disconnects it if it does not respond. While reading is paused, progress in
+ * sending counts as a response.
+ */
 function watchLife(socket: WebSocket, unsentBytes: () => number, silentMs: number): void {
   let alive = true;
   let unsentBefore = 0;

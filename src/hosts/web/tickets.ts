@@ -1,4 +1,4 @@
-/** Secrets that are good for one use, and not for long; each stands for something. Only the newest few are kept. */
+/** Issues short-lived, single-use secrets that each refer to a value. Only the newest tickets are retained. */
 
 import { newSecret, sameSecret } from './secret.ts';
 
@@ -6,7 +6,7 @@ const GOOD_FOR_MS = 120_000;
 const KEPT_MAX = 16;
 
 export class Tickets<Value> {
-  /** Those that were not used yet, what each is for, and when it ends. */
+  /** The unused tickets, each with its value and expiry time. */
   readonly #open = new Map<string, { readonly value: Value; readonly endsAtMs: number }>();
 
   issue(value: Value): string {
@@ -17,7 +17,11 @@ export class Tickets<Value> {
     return ticket;
   }
 
-  /** Uses a ticket up. @returns what it is for; null when it was not good */
+  /**
+   * Consumes a ticket.
+   *
+   * @returns Its value, or null if the ticket is unknown or has expired.
+   */
   use(given: string): Value | null {
     for (const [ticket, { value, endsAtMs }] of this.#open) {
       if (!sameSecret(given, ticket)) continue;

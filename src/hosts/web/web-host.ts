@@ -1,8 +1,7 @@
 /**
- * The web host: the view's files over HTTP and its calls over a WebSocket, for browsers on this machine.
- * In: what opens a door to the dispatcher for each view, the folder of the view. Out: an address to open.
- * Must hold: nobody without the token or the cookie learns anything but how to get in, nobody without the page's key
- * opens a door (access.ts); every answer carries the security headers.
+ * The web host serves the renderer's files over HTTP and its RPC calls over a WebSocket, for browsers on this machine.
+ * A client without the token or cookie learns only how to sign in, and a client without the page's key cannot make
+ * calls. Every response has the security headers.
  */
 
 import { createReadStream } from 'node:fs';
@@ -25,49 +24,50 @@ import { CHANNEL_LIMITS, socketChannel, type ChannelLimits } from './socket-chan
 
 export interface WebHostOptions {
   readonly openDoor: OpenDoor;
-  /** The built view. */
+  /** The directory of the built renderer. */
   readonly folder: string;
-  /** Where files are kept that a browser brings, and from where it takes some; absent: it exchanges none. */
+  /** The folder for uploads and downloads. If omitted, file transfers are disabled. */
   readonly exports?: string;
-  /** A PNG for browsers that ask for the site's icon without being told of one. */
+  /** The path of a PNG file to serve as /favicon.ico. */
   readonly icon?: string;
-  /** Name or address to listen on. */
+  /** The host name or address to listen on. */
   readonly host: string;
-  /** 0: any free one. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
   readonly logger: Logger;
   readonly limits?: Partial<ChannelLimits>;
 }
 
 export interface WebHost {
-  /** To be opened first; holds the token. */
+  /** The initial URL, which includes the token. */
   readonly url: string;
-  /** An address like `url` that opens once, within two minutes. */
+  /** Returns a URL like `url` that works only once and expires after two minutes. */
   ticketUrl(): string;
-  /** Without anything secret. */
+  /** The base URL, which contains no secret. */
   readonly origin: string;
   readonly port: number;
-  /** Cuts every view off and stops listening. */
+  /** Disconnects all renderers and stops listening. */
   close(): Promise<void>;
 }
 
-/** Browsers' windows at once; one more is turned away. */
+/** The maximum number of connected browser windows. Further connections are refused. */
 export const VIEWS_MAX = 64;
-/** RFC 6455, 7.4.1 */
+/** A WebSocket close code from RFC 6455, section 7.4.1. */
 const GOING_AWAY = 1001;
 const GOODBYE_MS = 500;
 
 /**
- * Listens and serves.
+ * Starts the web host.
  *
- * @throws the system's error (EADDRINUSE, EACCES, ENOTFOUND, ...) when it cannot listen, ENOENT when the view is not built
+ * @throws A system error such as EADDRINUSE, EACCES or ENOTFOUND if it cannot listen, or ENOENT if the renderer is not
+ *   built.
  */
 export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   const files = await filesOf(options);
   const server = createServer({
     maxHeaderSize: 16 * 1024,
     requireHostHeader: false,
-    // A large file may take long to arrive.
+    // Disable the timeout, because uploading a large file can take a long time.
     requestTimeout: 0,
   });
   const port = await listenExclusively(server, { host: options.host, port: options.port });
@@ -123,7 +123,7 @@ async function filesOf({ folder, icon }: WebHostOptions): Promise<StaticFiles> {
   return new Map([...files, ['/favicon.ico', { file: icon, type: 'image/png', immutable: false }]]);
 }
 
-/** Closes the views' sockets; one that does not answer in time is cut off. */
+/** Closes all WebSockets, and terminates those that do not complete the close handshake in time. */
 async function sayGoodbye(clients: readonly WebSocket[]): Promise<void> {
   const ends = clients.map((socket) => new Promise<void>((resolve) => socket.once('close', () => resolve())));
   for (const socket of clients) {
@@ -189,7 +189,7 @@ async function route(message: IncomingMessage, response: ServerResponse, { acces
   return sendFile(message, response, file);
 }
 
-/** A file for the folder of exports, or one of it: as `FILES_PATH` says. */
+/** Handles a request to `FILES_PATH`: an upload, a request for a download code, or a download. */
 async function exchange(
   message: IncomingMessage,
   response: ServerResponse,
@@ -212,13 +212,16 @@ async function exchange(
     response.end(taken === null ? await desk.receive(message, asked.get('name') ?? '') : await desk.offer(taken));
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    // What still comes of the file is for nobody.
+    // Close the connection to discard the rest of the upload.
     response.writeHead(409, { Connection: 'close' }).end(error.message);
   }
   return undefined;
 }
 
-/** Only a path: an absolute URL in the request line is for proxies. */
+/**
+ * Parses a request target, which must be a path. An absolute URL in the request line is meant for proxies and is
+ * rejected.
+ */
 function parsedUrl(target: string): URL | null {
   return target.startsWith('/') && URL.canParse(target, 'http://host') ? new URL(`http://host${target}`) : null;
 }
@@ -233,7 +236,7 @@ async function sendFile(message: IncomingMessage, response: ServerResponse, file
   try {
     await pipeline(createReadStream(file.file), response);
   } catch (error) {
-    // A browser that goes away in the middle is no trouble.
+    // It is not an error if the browser disconnects during the response.
     if ((error as NodeJS.ErrnoException).code !== 'ERR_STREAM_PREMATURE_CLOSE') throw error;
   }
 }

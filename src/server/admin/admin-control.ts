@@ -1,31 +1,31 @@
-/** What the AdminServer may do to a server, beyond looking at it. */
+/** The operations through which the AdminServer can change a server. */
 
 import type { AdminView } from './admin-view.ts';
 
-/** A snapshot that was taken for somebody. */
+/** A snapshot that was taken on request and can be streamed to the requester. */
 export interface TakenSnapshot {
-  /** The last transaction that is certainly in it. */
+  /** The last transaction that the snapshot is guaranteed to include. */
   readonly zxid: bigint;
   readonly bytes: number;
   readonly read: () => AsyncIterable<Uint8Array>;
 }
 
 export interface AdminControl {
-  /** The server as it is now: after a restore it is another. Null while a member has no leader. */
+  /** The current view of the server, which a restore replaces. It is null while an ensemble member has no leader. */
   readonly view: AdminView | null;
-  /** On the monotonic clock. */
+  /** Returns the monotonic time in milliseconds. */
   nowMs(): number;
-  /** @throws StorageError when it cannot be written */
+  /** @throws StorageError if the snapshot cannot be written. */
   takeSnapshot(): Promise<TakenSnapshot>;
   /**
-   * Puts a snapshot's state in the place of what the server has. Everybody is disconnected; who comes back finds the
-   * sessions and nodes of the snapshot.
+   * Replaces the server's state with a snapshot. All clients are disconnected, and see the snapshot's sessions and
+   * znodes when they reconnect.
    *
-   * @returns the last transaction's zxid from now on, which is never below what clients have seen
-   * @throws StorageError when the snapshot is damaged, or cannot be made durable: then the server has what it had
-   * @throws UsageError when one is being restored already
+   * @returns The server's new last zxid, which is never lower than a zxid that clients have seen.
+   * @throws StorageError if the snapshot is corrupt or cannot be persisted. The server then keeps its previous state.
+   * @throws UsageError if another restore is in progress.
    */
   restore(snapshot: AsyncIterable<Uint8Array>): Promise<bigint>;
-  /** Something went wrong that only the log may tell of. */
+  /** Logs a failure whose details must not appear in the HTTP response. */
   warn(message: string, reason: string): void;
 }

@@ -1,4 +1,4 @@
-/** What administration may see of a server. It changes nothing but counters. */
+/** The view of a server that admin commands use. It is read-only, except that counters can be reset. */
 
 import type { EnsembleView } from './ensemble-view.ts';
 import type { ConnectionStats, ServerStats } from '../processors/stats.ts';
@@ -12,20 +12,20 @@ export interface ConnectionView {
   readonly key: ConnectionKey;
   readonly remoteAddress: string;
   readonly remotePort: number;
-  /** It came to secureClientPort. */
+  /** Whether the client connected to secureClientPort. */
   readonly onSecurePort: boolean;
-  /** 0 before it has a session. */
+  /** The session id, or 0 until the connection has a session. */
   readonly sessionId: bigint;
   readonly timeoutMs: number;
-  /** Milliseconds since 1970. */
+  /** The time at which the connection was established, in milliseconds since the Unix epoch. */
   readonly establishedMs: number;
-  /** Requests whose answers are due. */
+  /** The number of requests that have not been answered yet. */
   readonly outstanding: number;
   readonly reading: boolean;
   readonly stats: ConnectionStats;
 }
 
-/** When the connections that keep silent are closed, on the monotonic clock. */
+/** The connections that will be closed at the same deadline (in monotonic time) if they stay idle. */
 export interface ConnectionBucket {
   readonly deadlineMs: number;
   readonly connections: readonly ConnectionView[];
@@ -37,49 +37,54 @@ export interface DirectorySizes {
 }
 
 export interface AdminView {
-  /** Null for a server standing alone. */
+  /** The state of the ensemble, or null on a standalone server. */
   readonly ensemble: EnsembleView | null;
-  /** standalone, leader, follower, observer, read-only */
+  /** One of `standalone`, `leader`, `follower`, `observer` and `read-only`. */
   readonly mode: string;
   readonly stats: ServerStats;
   readonly tree: TreeReader;
-  /** Who may do what: commands that change something ask. */
+  /** Authenticates and authorizes the admin commands that change state. */
   readonly access: AccessControl;
   readonly watches: WatchManagers;
   readonly digestHistory: readonly ZxidDigest[];
   readonly digestMismatches: number;
   readonly outstanding: number;
-  /** TLS handshakes under way. */
+  /** The number of TLS handshakes in progress. */
   readonly handshakes: number;
-  /** The chance to be turned away when a session begins: from 0 to 1. */
+  /** The probability, from 0 to 1, that the connection throttle rejects a new session. */
   readonly dropChance: number;
-  /** Of the ensemble, or of a server standing alone. */
+  /** The number of global sessions in the ensemble, or of all sessions on a standalone server. */
   readonly sessionCount: number;
-  /** Of which only this server knows. */
+  /** The number of local sessions, which only this server knows. */
   readonly localSessionCount: number;
   readonly uptimeMs: number;
-  /** Kept and shown; this server traces nothing by it. */
+  /** The trace mask is stored and reported for compatibility, but has no effect on this server. */
   traceMask: bigint;
   connections(): readonly ConnectionView[];
-  /** Those that this server lets expire for the whole ensemble. */
+  /** Returns the expiry buckets of the global sessions that this server is responsible for expiring. */
   sessionBuckets(): readonly ExpiryBucket[];
-  /** Null where every session is a transaction. */
+  /** Returns the expiry buckets of local sessions, or null if local sessions are disabled. */
   localSessionBuckets(): readonly ExpiryBucket[] | null;
-  /** Timeouts in ms of the sessions that another server lets expire; null where this one does. */
+  /**
+   * On a learner, returns the timeout in milliseconds of each global session. Returns null if this server expires the
+   * sessions itself.
+   */
   knownSessions(): ReadonlyMap<bigint, number> | null;
   connectionBuckets(): readonly ConnectionBucket[];
   directorySizes(): Promise<DirectorySizes>;
-  /** The newest snapshot on disk; null when there is none. */
+  /** Returns the newest snapshot on disk, or null if there is none. */
   lastSnapshot(): Promise<{ readonly zxid: bigint; readonly wallMs: number } | null>;
-  /** The text of zoo.cfg as it was given. */
+  /** The original text of zoo.cfg. */
   readonly configurationText: string;
   readonly properties: ReadonlyMap<string, string>;
-  /** The lines of `conf` but for the sizes: key and value. */
+  /** Returns the key-value pairs that `conf` prints, except for the directory sizes. */
   configuration(): readonly (readonly [string, string | number])[];
-  /** The lines of `envi` below the version. */
+  /** Returns the key-value pairs that `envi` prints after the version. */
   environment(): readonly (readonly [string, string])[];
-  /** Open files and the most there may be; null where the system does not tell. */
+  /**
+   * Returns the number of open file descriptors and their limit, or null if the operating system does not report them.
+   */
   openFiles(): { readonly open: number; readonly max: number } | null;
-  /** A time on the monotonic clock as Java prints a Date. */
+  /** Formats a monotonic time like Java's `Date.toString`. */
   formatDate(monotonicMs: number): string;
 }

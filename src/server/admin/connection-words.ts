@@ -1,13 +1,13 @@
-/** Words about connections and sessions: cons, crst, dump (ServerCnxn.dumpConnectionInfo, ExpiryQueue.dump). */
+/** Implements the four-letter commands cons, crst, srst and dump (ServerCnxn.dumpConnectionInfo, ExpiryQueue.dump). */
 
 import type { ExpiryBucket } from '../processors/sessions.ts';
 import type { AdminView, ConnectionView } from './admin-view.ts';
 import { hex, lines } from './java-text.ts';
 
-/** SelectionKey.OP_READ */
+/** The value of Java's SelectionKey.OP_READ. */
 const READING = 1;
 
-/** @param brief leaves out the session's part, as `stat` does */
+/** @param brief Whether to omit the session details, as `stat` does. */
 export function connectionLine(connection: ConnectionView, brief: boolean): string {
   const { stats, sessionId } = connection;
   const ops = connection.reading ? READING : 0;
@@ -22,7 +22,7 @@ export function connectionLine(connection: ConnectionView, brief: boolean): stri
   return `${head}(${inner})`;
 }
 
-/** The connections of one port (ServerCnxnFactory.getConnections). */
+/** Returns the connections on the secure or the plaintext client port (ServerCnxnFactory.getConnections). */
 export function connectionsOn(view: AdminView, onSecurePort: boolean): readonly ConnectionView[] {
   return view.connections().filter((connection) => connection.onSecurePort === onSecurePort);
 }
@@ -36,7 +36,10 @@ export function crst(view: AdminView, onSecurePort: boolean): string {
   return 'Connection stats reset.\n';
 }
 
-/** A leader's sizes of proposals as well, which AdminServer's `stat_reset` leaves (StatResetCommand, Commands.StatResetCommand). */
+/**
+ * Resets the server statistics. Unlike the AdminServer's `stat_reset`, it also resets a leader's proposal sizes
+ * (StatResetCommand, Commands.StatResetCommand).
+ */
 export function srst(view: AdminView): string {
   view.stats.reset();
   view.ensemble?.leading?.resetProposalSizes();
@@ -73,7 +76,7 @@ function bucketLines(view: AdminView, mark: string, buckets: readonly ExpiryBuck
   return [`${mark}Session ${sets(buckets.map(({ sessions }) => sessions))}`, ...lists];
 }
 
-/** On a server that has a leader (LearnerSessionTracker.dumpSessions). */
+/** Formats the global sessions as a learner reports them (LearnerSessionTracker.dumpSessions). */
 function knownLines(known: ReadonlyMap<bigint, number>): string[] {
   const inOrder = [...known].sort(([a], [b]) => (a < b ? -1 : 1));
   return [`Global Sessions(${known.size}):`, ...inOrder.map(([id, timeoutMs]) => `0x${hex(id)}\t${timeoutMs}ms`)];

@@ -1,25 +1,27 @@
-/** What a member of an ensemble has to show beside what every server has (ConfCommand, Commands, Leader’s metrics). */
+/**
+ * The additional state that an ensemble member reports to admin commands (ConfCommand, Commands, the leader's metrics).
+ */
 
-/** Sizes of proposals in bytes; -1 before the first. */
+/** The sizes of proposals in bytes. Each value is -1 until the first proposal. */
 export interface ProposalSizes {
   readonly last: number;
   readonly min: number;
   readonly max: number;
 }
 
-/** The connection of an observer, as its leader counts (LearnerHandler.getLearnerHandlerInfo). */
+/** The leader's statistics for one observer connection (LearnerHandler.getLearnerHandlerInfo). */
 export interface ObserverView {
-  /** As host:port. */
+  /** The observer's address, as host:port. */
   readonly remote: string;
   readonly sid: bigint;
-  /** Milliseconds since 1970. */
+  /** The time at which the connection was established, in milliseconds since the Unix epoch. */
   readonly establishedMs: number;
   readonly queuedPackets: number;
   readonly queuedBytes: number;
   readonly packetsReceived: number;
   readonly packetsSent: number;
   readonly requests: number;
-  /** The last one that it was told of; -1 before the first. */
+  /** The last zxid that was sent to the observer, or -1 if none has been sent. */
   readonly lastZxid: bigint;
 }
 
@@ -27,39 +29,39 @@ export interface LeadingView {
   readonly learners: number;
   readonly syncedFollowers: number;
   readonly syncedObservers: number;
-  /** In step, and no voters. */
+  /** The number of synchronized followers that do not vote. */
   readonly syncedNonVoting: number;
   readonly pendingSyncs: number;
   readonly proposalSizes: ProposalSizes;
   resetProposalSizes(): void;
   readonly uptimeMs: number;
-  /** Those in step. */
+  /** The observers that are synchronized with this leader. */
   readonly observers: readonly ObserverView[];
-  /** Lets what is counted of them begin anew. */
+  /** Resets the statistics of all observer connections. */
   resetObservers(): void;
 }
 
 export interface LearningView {
   readonly observer: boolean;
-  /** Whom it follows: the leader, or for an observer a follower that takes observers. */
+  /** The id of the server that this learner syncs from: the leader or, for an observer, possibly an observer master. */
   readonly master: bigint;
-  /** Observers that are in step by way of this follower; null where it takes none. */
+  /** The number of observers that sync from this follower, or null if it is not an observer master. */
   readonly syncedObservers: number | null;
 }
 
-/** A member; addresses as host:port. */
+/** Describes one ensemble member. Addresses have the form host:port. */
 export interface MemberView {
   readonly sid: bigint;
   readonly role: string;
   readonly quorumAddresses: readonly string[];
   readonly electionAddresses: readonly string[];
-  /** Empty where this server does not know it. */
+  /** The client address, or an empty string if this server does not know it. */
   readonly clientAddress: string;
 }
 
 export interface EnsembleView {
   readonly voters: readonly MemberView[];
-  /** Null for a server that is no member. */
+  /** This server's own entry, or null if it is not in the configuration. */
   readonly own: MemberView | null;
   readonly sid: bigint;
   readonly initLimit: number;
@@ -67,21 +69,21 @@ export interface EnsembleView {
   readonly electionPort: number;
   readonly quorumPort: number;
   readonly observer: boolean;
-  /** The configuration in force, as Apache prints it. */
+  /** The active dynamic configuration, in Apache's text format. */
   readonly membershipText: string;
   readonly quorumSize: number;
-  /** Who leads: its id and quorum address. */
+  /** The id and the quorum address of the current leader. */
   readonly leader: { readonly sid: bigint; readonly host: string; readonly port: number };
-  /** Null for a learner. */
+  /** The leader's state, or null on a learner. */
   readonly leading: LeadingView | null;
-  /** Null for a leader. */
+  /** The learner's state, or null on the leader. */
   readonly learning: LearningView | null;
 }
 
-/** What `srvr` calls a server that is in touch with no quorum. */
+/** The mode that `srvr` reports for a server that is not connected to a quorum. */
 export const READ_ONLY = 'read-only';
 
-/** The ensemble as far as this server takes part in it: a read-only one does not. */
+/** Returns the ensemble view, or null if the server is standalone or read-only and so is not part of a quorum. */
 export function quorumOf({
   mode,
   ensemble,
@@ -94,10 +96,10 @@ export function quorumOf({
 
 type Pair = readonly [string, string | number];
 
-/** FastLeaderElection, the only algorithm there is. */
+/** The `electionAlg` value of FastLeaderElection, which is the only supported algorithm. */
 const ELECTION_ALGORITHM = 3;
 
-/** The lines of `conf` that follow the server's id. */
+/** Returns the entries that `conf` prints after the server id. */
 export function ensembleConfiguration(view: EnsembleView): Pair[] {
   return [
     ['initLimit', view.initLimit],
@@ -109,7 +111,7 @@ export function ensembleConfiguration(view: EnsembleView): Pair[] {
   ];
 }
 
-/** Figures of `mntr` without their prefix. */
+/** Returns the ensemble metrics of `mntr`, without the `zk_` prefix. */
 export function ensembleFigures(view: EnsembleView, mode: string): Pair[] {
   const state: Pair[] = [
     ['peer_state', `${STATE_WORDS[mode] ?? mode} - broadcast`],
@@ -131,7 +133,7 @@ export function ensembleFigures(view: EnsembleView, mode: string): Pair[] {
   ];
 }
 
-/** FollowerZooKeeperServer.registerMetrics, ObserverZooKeeperServer.dumpMonitorValues */
+/** Matches FollowerZooKeeperServer.registerMetrics and ObserverZooKeeperServer.dumpMonitorValues. */
 function learningFigures(learning: LearningView | null): Pair[] {
   if (learning === null) return [];
   if (learning.observer) return [['observer_master_id', String(learning.master)]];
@@ -144,7 +146,7 @@ const STATE_WORDS: Readonly<Record<string, string>> = {
   observer: 'observing',
 };
 
-/** The last line of a leader's `srvr`. */
+/** Returns the last line of `srvr` on a leader, or no lines on a learner. */
 export function proposalLine({ leading }: EnsembleView): string[] {
   if (leading === null) return [];
   const { last, min, max } = leading.proposalSizes;

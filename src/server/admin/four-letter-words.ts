@@ -1,4 +1,4 @@
-/** The four-letter words (FourLetterCommands, CommandExecutor): which may be asked, and what each answers. */
+/** Dispatches the four-letter commands and enforces their whitelist (FourLetterCommands, CommandExecutor). */
 
 import { NO_BYTES } from '../../core/base/bytes.ts';
 import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
@@ -36,10 +36,10 @@ const ANSWERS: Readonly<Record<string, Word>> = {
 };
 
 /**
- * The text that answers a word. One that may not be asked is answered by saying so, as Apache's server does; one
- * that nobody has anything to say to (orst) by nothing.
+ * Returns the response to a four-letter command. As in Apache's server, a command that is not whitelisted gets an
+ * explanation, and a command without a handler (orst) gets an empty response.
  *
- * @param allowed 4lw.commands.whitelist
+ * @param allowed The value of 4lw.commands.whitelist.
  */
 export async function answerWord(
   { word, rest = NO_BYTES, onSecurePort = false }: AskedWord,
@@ -50,7 +50,10 @@ export async function answerWord(
   return (await ANSWERS[word]?.(view, onSecurePort, rest)) ?? '';
 }
 
-/** The mask comes as a long with the word (NIOServerCnxn.checkFourLetterWord); without a whole one there is no answer. */
+/**
+ * Sets the trace mask, which follows the command as a 64-bit integer (NIOServerCnxn.checkFourLetterWord). The response
+ * is empty if the mask is incomplete.
+ */
 function stmk(view: AdminView, _onSecurePort: boolean, rest: Uint8Array): string {
   if (rest.length < LONG_BYTES) return '';
   view.traceMask = new JuteReader(rest).long();

@@ -1,6 +1,6 @@
 /**
- * The figures for monitoring (MonitorCommand, ServerMetrics): of `mntr` as `zk_<key>` and a value, of AdminServer's `monitor`, and of
- * Prometheus. Only what is true of this server.
+ * Collects the metrics for `mntr`, the AdminServer's `monitor` command and Prometheus (MonitorCommand, ServerMetrics).
+ * Only metrics that apply to this server are reported.
  */
 
 import type { Summary } from '../processors/stats.ts';
@@ -11,13 +11,13 @@ import { SERVER_VERSION } from './version.ts';
 
 type Figure = readonly [string, string | number];
 
-/** A distribution under its name. */
+/** A named distribution of values, such as a latency. */
 export interface NamedSummary {
   readonly name: string;
   readonly values: Summary;
 }
 
-/** Figures by key, without the `zk_` in front. */
+/** Returns all metrics as key-value pairs, without the `zk_` prefix. */
 export function figures(view: AdminView): Figure[] {
   return [...state(view), ...gauges(view), ...counters(view), ...summaries(view).flatMap(summaryFigures)];
 }
@@ -37,12 +37,12 @@ function state(view: AdminView): Figure[] {
   ];
 }
 
-/** Those figures of a member that Apache's server registers as gauges. */
+/** Returns the ensemble metrics that Apache's server registers as gauges. */
 export function quorumGauges(view: AdminView): Figure[] {
   return state(view).filter(([, value]) => typeof value === 'number');
 }
 
-/** What goes up and down. */
+/** Returns the metrics whose values can both increase and decrease. */
 export function gauges(view: AdminView): Figure[] {
   const { stats, tree } = view;
   const files = view.openFiles();
@@ -75,7 +75,7 @@ export function gauges(view: AdminView): Figure[] {
   ];
 }
 
-/** What only rises. */
+/** Returns the metrics whose values only increase. */
 export function counters(view: AdminView): Figure[] {
   return [...view.stats.counters()].map(([name, count]): Figure => {
     return [name, name === 'digest_mismatches_count' ? view.digestMismatches : count];
@@ -93,7 +93,7 @@ export function summaries({ stats }: AdminView): NamedSummary[] {
   ];
 }
 
-/** The total of a distribution. */
+/** Returns the sum of all values in a distribution. */
 export function sumOf({ average, count }: Summary): number {
   return Math.round(average * count);
 }

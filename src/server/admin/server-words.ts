@@ -1,4 +1,4 @@
-/** Words about the whole server: srvr, stat, conf, envi, dirs (StatCommand, ConfCommand, EnvCommand). */
+/** Implements the four-letter commands srvr, stat, conf, envi, dirs and hash (StatCommand, ConfCommand, EnvCommand). */
 
 import type { AdminView } from './admin-view.ts';
 import { connectionLine, connectionsOn } from './connection-words.ts';
@@ -50,7 +50,7 @@ export async function conf(view: AdminView): Promise<string> {
   if (ensemble === null) return lines(out);
   for (const [key, value] of ensembleConfiguration(ensemble)) out.push(`${key}=${value}`);
   if (quorumOf(view) === null) return lines(out);
-  // No line end behind the configuration's own last line.
+  // No newline follows the last line of the membership text.
   return `${lines([...out, 'membership: '])}${ensemble.membershipText}`;
 }
 
@@ -67,7 +67,7 @@ export function envi(view: AdminView): string {
   ]);
 }
 
-/** Every 128th transaction's digest. */
+/** Lists the recorded tree digests. The server records one for every 128th transaction. */
 export function hash(view: AdminView): string {
   return lines(view.digestHistory.map(({ zxid, digest }) => `${hex(zxid)}: ${digest}`));
 }

@@ -1,7 +1,7 @@
-/** What this server says it is. */
+/** The version string that the embedded server reports. */
 
 /**
- * The Apache release whose behaviour it has, as clients parse it to learn what they may ask, and its own name and
- * version after a dash.
+ * The Apache release that this server is compatible with, followed by Zooscope's own name and version. Clients parse
+ * the first part to find out which features they can use.
  */
 export const SERVER_VERSION = '3.9.5-zooscope-1.0.0-rc.1, built on 2026-12-25 00:00 UTC';

@@ -1,4 +1,7 @@
-/** Words about watches: wchs, wchc, wchp; the data table only, as in Apache's server (WatchCommand). */
+/**
+ * Implements the four-letter commands wchs, wchc and wchp. As in Apache's server, they report only data watches
+ * (WatchCommand).
+ */
 
 import type { AdminView } from './admin-view.ts';
 import { hex, lines } from './java-text.ts';

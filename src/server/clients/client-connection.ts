@@ -1,6 +1,7 @@
 /**
- * One client's connection: bytes in, requests out one by one, answers back; held up when the server has too much to
- * do or the client does not read (ServerCnxn, ZooKeeperServer.shouldThrottle).
+ * The server side of one client connection. It splits incoming bytes into requests and writes the replies. Reading
+ * pauses while the server is overloaded or the client is not reading its replies (ServerCnxn,
+ * ZooKeeperServer.shouldThrottle).
  */
 
 import type { Id } from '../../core/model/acl.ts';
@@ -11,17 +12,17 @@ import { certificateOwner } from '../processors/auth/x509/principal-name.ts';
 import type { DigestMd5Exchange } from '../../core/wire/sasl/digest-md5-server.ts';
 import type { ConnectionKey } from '../watches/watch-managers.ts';
 
-/** Above this many unsent bytes no further request of the connection is taken. */
+/** The connection stops reading requests while it has more unsent bytes than this. */
 const OUTPUT_BYTES_PAUSE = 1024 * 1024;
-/** A client that lets this many bytes of watch events and answers lie is given up. */
+/** The server closes a connection that has more than this many bytes of unsent replies and watch events. */
 const OUTPUT_BYTES_MAX = 256 * 1024 * 1024;
 
 export interface ConnectionOwner {
   admitted(connection: ClientConnection, what: Admitted): void;
   closed(connection: ClientConnection): void;
-  /** True while the server as a whole has too many requests in hand (globalOutstandingLimit). */
+  /** Returns whether the server has too many outstanding requests overall (globalOutstandingLimit). */
   overloaded(): boolean;
-  /** On the monotonic clock. */
+  /** Returns the monotonic time in milliseconds. */
   nowMs(): number;
 }
 
@@ -30,13 +31,13 @@ export interface ConnectionStart {
   readonly socket: ClientSocket;
   readonly owner: ConnectionOwner;
   readonly requestBytesMax: number;
-  /** Whether there is room for a request of so many bytes. */
+  /** Returns whether the server has room for a request of the given size. */
   readonly mayCome?: (bytes: number) => boolean;
-  /** Milliseconds since 1970. */
+  /** The time at which the connection was established, in milliseconds since the Unix epoch. */
   readonly establishedMs: number;
-  /** It came to secureClientPort. */
+  /** Whether the client connected to secureClientPort. */
   readonly onSecurePort?: boolean;
-  /** The server is read-only. */
+  /** Whether the server is in read-only mode. */
   readonly readOnlyServer?: boolean;
 }
 
@@ -46,20 +47,20 @@ export class ClientConnection implements SocketHandler {
   readonly remotePort: number;
   readonly establishedMs: number;
   readonly onSecurePort: boolean;
-  /** Whom the certificate names that the client showed; null without one. */
+  /** The subject of the client's TLS certificate, or null if the client presented none. */
   readonly certificateOwner: string | null;
   readonly stats = new ConnectionStats();
   identities: readonly Id[];
-  /** From its first SASL token on. */
+  /** The SASL exchange, which is created when the client sends its first token. */
   saslExchange: DigestMd5Exchange | null = null;
-  /** 0 until it has a session. */
+  /** The session id, or 0 until the connection has a session. */
   sessionId = 0n;
   timeoutMs = 0;
-  /** Whether the client sent the read-only byte, and so expects it back. */
+  /** Whether the connect request included the read-only flag. If so, the response must include it too. */
   withReadOnly = false;
-  /** True from the connect request until its answer: what the client sends meanwhile waits. */
+  /** True from the connect request until its response. Other requests from the client wait during that time. */
   connecting = false;
-  /** Requests taken whose answer is due. */
+  /** The number of accepted requests that have not been answered yet. */
   outstanding = 0;
   lastActivityMs: number;
   readonly #socket: ClientSocket;
@@ -90,12 +91,12 @@ export class ClientConnection implements SocketHandler {
     return !this.#paused && !this.#ended;
   }
 
-  /** No answer can reach the client any more. */
+  /** Whether the connection is closing or closed, so that no reply can reach the client. */
   get ended(): boolean {
     return this.#ended;
   }
 
-  /** The socket is gone. */
+  /** Whether the socket has closed. */
   get gone(): boolean {
     return this.#gone;
   }
@@ -111,7 +112,10 @@ export class ClientConnection implements SocketHandler {
     this.pump();
   }
 
-  /** Who asks a four-letter word may close its sending side at once, as `nc` does, and still waits for the answer. */
+  /**
+   * Keeps the socket open after a four-letter command, because a client such as `nc` may close its sending side and
+   * still wait for the response.
+   */
   onEnd(): boolean {
     return this.#askedWord;
   }
@@ -122,7 +126,7 @@ export class ClientConnection implements SocketHandler {
     this.#owner.closed(this);
   }
 
-  /** Takes what has come in, as far as nothing holds it up. */
+  /** Processes buffered input until none is left or the connection is throttled. */
   pump(): void {
     if (this.#pumping) return;
     this.#pumping = true;
@@ -139,7 +143,7 @@ export class ClientConnection implements SocketHandler {
     if (!this.#ended) this.#setPaused(this.#heldUp());
   }
 
-  /** One of its requests was answered. */
+  /** Records that a request has been answered, and resumes reading if possible. */
   answered(): void {
     this.outstanding--;
     if (this.#paused) this.pump();
@@ -152,19 +156,19 @@ export class ClientConnection implements SocketHandler {
     if (this.#socket.bufferedBytes > OUTPUT_BYTES_MAX) this.destroy();
   }
 
-  /** Sends plain bytes that no client counts as a packet. */
+  /** Sends raw bytes, which are not counted as a packet in the statistics. */
   sendText(bytes: Uint8Array): void {
     if (!this.#ended) this.#socket.write(bytes);
   }
 
-  /** Sends what was given to `send`, then closes. */
+  /** Flushes the pending output and then closes the connection. */
   end(): void {
     if (this.#ended) return;
     this.#ended = true;
     this.#socket.end();
   }
 
-  /** Closes at once. */
+  /** Closes the connection immediately. */
   destroy(): void {
     if (this.#gone) return;
     this.#ended = true;

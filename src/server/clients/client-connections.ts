@@ -1,16 +1,16 @@
-/** All connections of a server: by number, by session, by address. */
+/** Indexes a server's client connections by key, by session and by remote address. */
 
 import type { ClientConnection } from './client-connection.ts';
 import type { ConnectionKey } from '../watches/watch-managers.ts';
 
 export interface ConnectionLimits {
-  /** From one address; 0: no limit. */
+  /** The maximum number of connections from one address, or 0 for no limit. */
   readonly perAddress: number;
-  /** In all; 0: no limit. */
+  /** The maximum total number of connections, or 0 for no limit. */
   readonly all: number;
 }
 
-/** Where a connection comes from, and to which port. */
+/** The remote address of a connection, and which client port it connected to. */
 export interface Origin {
   readonly remoteAddress: string;
   readonly onSecurePort: boolean;
@@ -26,7 +26,7 @@ export class ClientConnections {
   readonly #byKey = new Map<ConnectionKey, ClientConnection>();
   readonly #bySession = new Map<bigint, ClientConnection>();
   readonly #perAddress = new Map<string, number>();
-  /** Gone, but requests of theirs are in flight and name their number. */
+  /** Closed connections whose keys cannot be reused yet, because in-flight requests still refer to them. */
   readonly #leaving = new Map<ConnectionKey, ClientConnection>();
   readonly #freeKeys: ConnectionKey[] = [];
   #nextKey = 1;
@@ -47,7 +47,7 @@ export class ClientConnections {
     return this.#byKey.get(key);
   }
 
-  /** Of a connection that is there, or whose requests are still in flight. */
+  /** Returns the remote address of a connection that is open or still has requests in flight. */
   addressOf(key: ConnectionKey): string | undefined {
     return (this.#byKey.get(key) ?? this.#leaving.get(key))?.remoteAddress;
   }
@@ -57,9 +57,10 @@ export class ClientConnections {
   }
 
   /**
-   * Whether one more may come. Each port counts the connections of an address by itself, as Apache's server does.
+   * Returns whether the limits allow another connection. As in Apache's server, the per-address limit applies to each
+   * port separately.
    *
-   * @param coming connections of the same address, and of all, that are on their way and not here yet
+   * @param pending The connections that are still being established: from the same address, and in total.
    */
   mayAccept(origin: Origin, coming: { readonly ofAddress: number; readonly all: number } = NONE_COMING): boolean {
     const { perAddress, all } = this.#limits;
@@ -77,12 +78,12 @@ export class ClientConnections {
     this.#perAddress.set(place, (this.#perAddress.get(place) ?? 0) + 1);
   }
 
-  /** The connection speaks for its session from now on. */
+  /** Makes this connection the current connection of its session. */
   attach(connection: ClientConnection): void {
     this.#bySession.set(connection.sessionId, connection);
   }
 
-  /** The connection no longer speaks for its session. */
+  /** Removes the association between this connection and its session. */
   detach(connection: ClientConnection): void {
     if (this.#bySession.get(connection.sessionId) === connection) this.#bySession.delete(connection.sessionId);
   }
@@ -98,7 +99,10 @@ export class ClientConnections {
     else this.#freeKeys.push(connection.key);
   }
 
-  /** Nobody will answer what is in flight: the server that was asked serves no more, and its connections are about to go. */
+  /**
+   * Forgets all in-flight requests. They will never be answered, because the server has stopped serving and is about to
+   * close its connections.
+   */
   abandonRequests(): void {
     for (const connection of this.#byKey.values()) connection.outstanding = 0;
     this.#freeKeys.push(...this.#leaving.keys());
@@ -106,9 +110,9 @@ export class ClientConnections {
   }
 
   /**
-   * An answer to a request of this connection is due no longer.
+   * Records that a request of this connection has finished.
    *
-   * @returns the connection, unless it is gone
+   * @returns The connection, or undefined if it has closed.
    */
   settle(key: ConnectionKey): ClientConnection | undefined {
     const connection = this.#byKey.get(key);

@@ -1,4 +1,4 @@
-/** The ports for clients: in the clear, for TLS, or one for both (QuorumPeerConfig, NettyServerCnxnFactory). */
+/** Manages the client ports: plaintext, TLS, or a unified port for both (QuorumPeerConfig, NettyServerCnxnFactory). */
 
 import type { Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
@@ -33,9 +33,9 @@ export class ClientPorts {
   }
 
   /**
-   * Opens what the configuration asks for.
+   * Opens the configured client ports.
    *
-   * @throws UsageError when an address cannot be listened on, or a file with keys or certificates cannot be used
+   * @throws UsageError if an address cannot be bound, or if a key or certificate file is unusable.
    */
   static async open(config: ZooCfg, settings: ClientPortSettings, parts: ClientPortParts): Promise<ClientPorts> {
     const ports = new ClientPorts(config, settings, parts);
@@ -52,11 +52,12 @@ export class ClientPorts {
   }
 
   /**
-   * Puts a port elsewhere, or opens it; when that cannot be done the old one stays.
+   * Opens, moves or closes a port. If the new port cannot be opened, the old one stays open.
    *
-   * @param at null: there is none any more
-   * @param secure the one for TLS
-   * @throws UsageError as `open` does; ConfigError when there is to be TLS, and nothing to do it with
+   * @param address The new address, or null to close the port.
+   * @param secure Whether this is the TLS port.
+   * @throws UsageError in the same cases as `open`.
+   * @throws ConfigError if a TLS port is requested but TLS is not configured.
    */
   async move(at: { readonly host: string; readonly port: number } | null, secure: boolean): Promise<void> {
     if (at !== null && secure && this.#settings.tls === null) {
@@ -69,12 +70,14 @@ export class ClientPorts {
     await before?.close();
   }
 
-  /** The port in the clear, which the system chose when the configuration says 0; -1: there is none. */
+  /**
+   * The plaintext port, or -1 if there is none. If the configured port is 0, this is the port that the system chose.
+   */
   get port(): number {
     return this.#plain?.port ?? -1;
   }
 
-  /** Likewise for TLS. */
+  /** The TLS port, or -1 if there is none. */
   get securePort(): number {
     return this.#secure?.port ?? -1;
   }
@@ -83,12 +86,12 @@ export class ClientPorts {
     return (this.#plain ?? this.#secure)?.host ?? '';
   }
 
-  /** Handshakes under way. */
+  /** The number of TLS handshakes in progress. */
   get handshakes(): number {
     return this.#gates.reduce((sum, gate) => sum + gate.outstanding, 0);
   }
 
-  /** Stops accepting; accepted connections stay. */
+  /** Stops accepting connections. Existing connections stay open. */
   async close(): Promise<void> {
     await Promise.all([this.#plain?.close(), this.#secure?.close()]);
   }

@@ -1,6 +1,6 @@
 /**
- * Between connections and stages: what admission lets in becomes a session, an identity or a request; what the
- * stages answer goes back to the connection that asked.
+ * Connects client connections to the request processors. It handles connect, auth and SASL packets, submits other
+ * requests for processing, and sends each reply to the connection that made the request.
  */
 
 import { encodeUtf8 } from '../../core/base/text.ts';
@@ -37,25 +37,25 @@ export interface ClientRequestsParts {
   readonly tap: ClientTap | null;
   readonly connections: ClientConnections;
   readonly sessions: Sessions;
-  /** Null: `sessions` knows which are alive. */
+  /** Validates a session with the leader. It is null if `sessions` itself knows which sessions are alive. */
   readonly revalidate: Revalidate | null;
   readonly access: AccessControl;
   readonly sasl: SaslServer | null;
   readonly finalProcessor: FinalRequestProcessor;
   readonly guards: Guards;
   readonly stats: ServerStats;
-  /** Least and longest session timeout, in ms. */
+  /** The minimum and maximum session timeout in milliseconds. */
   readonly timeouts: { readonly min: number; readonly max: number };
   readonly lastZxid: () => bigint;
-  /** Of a read-only server; null otherwise. */
+  /** Set on a read-only server, and null otherwise. */
   readonly readOnly: AttachFacts['readOnly'];
-  /** Hands a request to the first stage. */
+  /** Passes a request to the first request processor. */
   readonly submit: (request: Request) => void;
-  /** The answer to a four-letter word. */
+  /** Returns the response to a four-letter command. */
   readonly answerWord: (asked: AskedWord) => Promise<string>;
 }
 
-/** Asks whether a session is alive, and has it count as heard of here. */
+/** Checks whether a session is still alive, and records that its client is now connected to this server. */
 export type Revalidate = (sessionId: bigint, timeoutMs: number, answer: (valid: boolean) => void) => void;
 
 const NO_BODY = new Uint8Array(0);
@@ -68,7 +68,7 @@ export class ClientRequests {
     this.#parts = parts;
   }
 
-  /** One thing that a connection asked for. */
+  /** Handles one decoded message from a client connection. */
   admitted(connection: ClientConnection, what: Admitted): void {
     const { stats } = this.#parts;
     if (what.kind !== 'close') {
@@ -103,20 +103,20 @@ export class ClientRequests {
     }
   }
 
-  /** The server itself closes a session, because its time is up. */
+  /** Closes a session that has timed out. */
   expire(sessionId: bigint): void {
     this.#parts.stats.count('stale_sessions_expired');
     this.#parts.tap?.session('expired', sessionId);
     this.#parts.submit(this.#ownRequest(sessionId, Op.closeSession, NO_BODY));
   }
 
-  /** The server itself takes a container or TTL node away. */
+  /** Deletes an empty container or an expired TTL znode on the server's own behalf. */
   deleteContainer(path: string): void {
     this.#parts.stats.count('ttl_node_deleted_count');
     this.#parts.submit(this.#ownRequest(0n, Op.deleteContainer, encodeUtf8(path)));
   }
 
-  /** The turn has come of a read, or of the beginning or end of a session without a transaction. */
+  /** Answers a request that needs no transaction: a read, or opening or closing a local session. */
   answer(request: Request): void {
     if (request.type === Op.createSession || request.type === Op.closeSession) {
       this.#answerSession(request);
@@ -127,7 +127,7 @@ export class ClientRequests {
     this.#reply(connection, request, this.#parts.finalProcessor.read(connection.key, request));
   }
 
-  /** A write was applied. */
+  /** Replies to a write request whose transaction has been applied. */
   committed(request: Request, result: ApplyResult): void {
     const connection = this.#waiting(request);
     if (request.type === Op.createSession) {
@@ -136,25 +136,25 @@ export class ClientRequests {
     }
     if (connection === undefined) return;
     const reply = this.#parts.finalProcessor.written(request, result);
-    // A multi is answered without an error, whatever became of its parts.
+    // The reply header of a multi has no error code, even if one of its operations failed.
     const moved = result.type === Op.multi && result.parts.some(({ err }) => err === ErrorCode.SessionMoved);
     this.#reply(connection, request, moved ? { ...reply, err: ErrorCode.SessionMoved } : reply);
     if (request.type === Op.closeSession) connection.end();
   }
 
-  /** A request was given up before it came to anything. */
+  /** Accounts for a request that was dropped without being processed. */
   dropped(request: Request): void {
     this.#waiting(request)?.answered();
   }
 
-  /** A transaction was applied and answered, whoever asked for it. */
+  /** Updates the session tracker after any transaction, including those from other servers. */
   applied({ header: { sessionId }, body }: Transaction): void {
     const { sessions, clock } = this.#parts;
     if (body.type === Op.createSession) sessions.opened(sessionId, body.timeoutMs, clock.monotonicMs());
     else if (body.type === Op.closeSession) this.#closed(sessionId);
   }
 
-  /** A session of this server alone begins, or is over. */
+  /** Completes the creation or closing of a local session. */
   #answerSession(request: Request): void {
     const { sessionId, type } = request;
     const connection = this.#waiting(request);
@@ -174,7 +174,7 @@ export class ClientRequests {
     const receivedMs = clock.monotonicMs();
     stats.count('bytes_received_count', body.length + 12);
     if (this.#turnAway(connection, xid)) return;
-    // A session that is being closed, or is gone, is not listened to any more; its connection is about to end.
+    // Ignore requests of a closing or closed session. Its connection is about to be closed too.
     if (!sessions.touch(connection.sessionId, connection.timeoutMs, receivedMs)) return;
     if (!guards.largeRequests.take(body.length)) {
       stats.count('large_requests_rejected');
@@ -193,7 +193,7 @@ export class ClientRequests {
     });
   }
 
-  /** Who has not proved anything where that is demanded is told so, and goes. */
+  /** Sends an error and disconnects if authentication is required and the client has not authenticated. */
   #turnAway(connection: ClientConnection, xid: number): boolean {
     const { guards, logger } = this.#parts;
     if (guards.hasProved(connection.identities)) return false;
@@ -256,7 +256,7 @@ export class ClientRequests {
     });
   }
 
-  /** The client has come back with a session that lives, or that is gone. */
+  /** Answers a client that reconnects to an existing session, which may have expired. */
   #attach(connection: ClientConnection, sessionId: bigint, valid: boolean): void {
     if (!valid) {
       this.#send(connection, this.#connectFrame(connection, null));
@@ -268,7 +268,7 @@ export class ClientRequests {
     this.#sendSession(connection);
   }
 
-  /** The new session is durable: its client may know of it. */
+  /** Sends the connect response, now that the new session is durable. */
   #opened(connection: ClientConnection, request: Request): void {
     this.#parts.connections.attach(connection);
     connection.connecting = false;
@@ -287,7 +287,7 @@ export class ClientRequests {
     return encodeFrame(part(ConnectResponse, connectResponse(session, withReadOnly, this.#parts.readOnly !== null)));
   }
 
-  /** The session is over; whoever still speaks for it is closed. */
+  /** Removes an ended session and closes its connection, if it still has one. */
   #closed(sessionId: bigint): void {
     const { sessions, connections, logger } = this.#parts;
     sessions.remove(sessionId);
@@ -317,7 +317,7 @@ export class ClientRequests {
     this.#send(connection, replyFrame(xid, 0n, 0));
   }
 
-  /** Without a mechanism set up, Apache's server answers a null token; asked with one, it stumbles and closes. */
+  /** Without a configured mechanism, Apache's server replies with a null token. It closes on receiving a null token. */
   #sasl(connection: ClientConnection, xid: number, token: Uint8Array | null): void {
     const {
       sasl,
@@ -357,7 +357,7 @@ export class ClientRequests {
     return { connection: null, sessionId, cxid: 0, type, body, identities: [], receivedMs };
   }
 
-  /** Who waits for the answer; undefined when nobody does, or nobody any more. */
+  /** Marks the request as finished and returns its connection, or undefined if there is no open one. */
   #waiting(request: Request): ClientConnection | undefined {
     if (request.connection === null) return undefined;
     this.#parts.guards.largeRequests.done(request.body.length);
@@ -368,7 +368,7 @@ export class ClientRequests {
   }
 
   #reply(connection: ClientConnection, request: Request, reply: Reply): void {
-    // Its client is at another server by now (ZOOKEEPER-710): this connection has nothing more to say.
+    // The session has moved to another server (ZOOKEEPER-710), so close this stale connection.
     if (reply.err === ErrorCode.SessionMoved) {
       connection.end();
       return;
@@ -386,7 +386,7 @@ export class ClientRequests {
     connection.send(frame);
   }
 
-  /** Books an answer in the statistics. */
+  /** Records a reply in the server and connection statistics. */
   #count(connection: ClientConnection, request: Request, zxid: bigint): void {
     const { stats, clock } = this.#parts;
     const latencyMs = clock.monotonicMs() - request.receivedMs;

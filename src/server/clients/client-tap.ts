@@ -1,4 +1,6 @@
-/** Events of a server's own clients. Pings are left out, and of a request's body only the path is read. */
+/**
+ * Emits trace events for the clients of this server. Pings are excluded, and only the path is read from a request body.
+ */
 
 import { errorName } from '../../core/model/error-code.ts';
 import { WireError } from '../../core/model/errors.ts';

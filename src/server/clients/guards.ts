@@ -1,4 +1,7 @@
-/** Whom a server turns away before it does anything for them: the unproved, the too many, the too large. */
+/**
+ * The checks that reject a client before the server does any work for it: required authentication, connection
+ * throttling and the limit on large requests.
+ */
 
 import type { Random } from '../../core/base/random.ts';
 import type { Id } from '../../core/model/acl.ts';
@@ -13,7 +16,7 @@ export class Guards {
   readonly #weights: ThrottleSettings['connections']['weights'];
   readonly #connections: ConnectionThrottle;
 
-  /** @param nowMs on the monotonic clock */
+  /** @param nowMs The current monotonic time. */
   constructor({ enforcedSchemes }: SecuritySettings, throttle: ThrottleSettings, random: Random, nowMs: number) {
     this.#schemes = enforcedSchemes;
     this.#weights = throttle.connections.weights;
@@ -21,23 +24,28 @@ export class Guards {
     this.largeRequests = new LargeRequests(throttle.largeRequestBytes, throttle.largeRequestBytesMax);
   }
 
-  /** Whether whoever has these identities may ask for anything (AuthenticationHelper.enforceAuthentication). */
+  /**
+   * Returns whether these identities satisfy the enforced authentication schemes
+   * (AuthenticationHelper.enforceAuthentication).
+   */
   hasProved(identities: readonly Id[]): boolean {
     const schemes = this.#schemes;
     return schemes === null || identities.some((id) => schemes.has(id.scheme));
   }
 
-  /** A SASL login that fails is the end of a connection, and told as a missing one. */
+  /** Whether SASL is mandatory. If so, a failed login closes the connection with the same error as a missing login. */
   get saslRequired(): boolean {
     return this.#schemes?.has('sasl') === true;
   }
 
-  /** Whether a session may begin, or be taken up again, now (ZooKeeperServer.processConnectRequest). */
+  /**
+   * Returns whether the throttle allows a session to be created or renewed now (ZooKeeperServer.processConnectRequest).
+   */
   mayJoin(kind: 'global' | 'local' | 'renew', nowMs: number): boolean {
     return this.#connections.take(this.#weights?.[kind] ?? 1, nowMs);
   }
 
-  /** The chance to be turned away when a session begins: from 0 to 1. */
+  /** The probability, from 0 to 1, that the connection throttle rejects a new session. */
   get dropChance(): number {
     return this.#connections.dropChance;
   }

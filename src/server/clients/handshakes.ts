@@ -1,7 +1,7 @@
 /**
- * Connections whose TLS handshake is under way: they are nobody's yet, and still cost more than others. They count
- * among the connections of their address, so that whoever begins handshakes and leaves them lying gets no further
- * than anybody else.
+ * Limits the number of concurrent TLS handshakes, which are expensive and not yet authenticated. A pending handshake
+ * counts toward the per-address connection limit, so a client cannot bypass that limit by leaving handshakes
+ * unfinished.
  */
 
 import type { Clock } from '../../core/base/clock.ts';
@@ -26,7 +26,7 @@ export class Handshakes implements HandshakeGate {
   readonly #perAddress = new Map<string, number>();
   #outstanding = 0;
 
-  /** @param max at one time; 0: as many as there may be connections */
+  /** @param max The maximum number of concurrent handshakes, or 0 to apply only the connection limits. */
   constructor(max: number, parts: HandshakeParts) {
     this.#max = max;
     this.#parts = parts;

@@ -1,88 +1,97 @@
-/** Sockets as the server sees them; platform/ implements this with Node's. */
+/** The socket interfaces that the server depends on. The platform layer implements them with Node's sockets. */
 
 import type { TlsSettings } from '../config/tls-settings.ts';
 
-/** The other end of a connection over TLS. */
+/** The remote end of a TLS connection. */
 export interface TlsPeer {
-  /** The client's certificate in DER, verified by those that are trusted here; null when it showed none. */
+  /** The client's DER-encoded certificate, verified against the trust store, or null if the client presented none. */
   readonly certificate: Uint8Array | null;
 }
 
-/** One accepted connection. */
+/** An accepted client connection. */
 export interface ClientSocket {
-  /** Without the ::ffff: in front of an IPv4 address. */
+  /** The remote IP address. An IPv4 address has no ::ffff: prefix. */
   readonly remoteAddress: string;
   readonly remotePort: number;
-  /** Absent on a connection in the clear. */
+  /** The TLS details, which are absent on a plaintext connection. */
   readonly tls?: TlsPeer;
-  /** Bytes that were written and that the system has not taken yet. */
+  /** The number of written bytes that the operating system has not accepted yet. */
   readonly bufferedBytes: number;
-  /** Puts a copy of the bytes in line; what is written in one turn of the event loop leaves together. */
+  /** Queues a copy of the bytes. Writes from the same event loop turn are sent together. */
   write(bytes: Uint8Array): void;
-  /** Stops and goes on reading. */
+  /** Stops reading until `resume` is called. */
   pause(): void;
   resume(): void;
-  /** Sends what was written, then closes. Nothing is read any more. */
+  /** Stops reading, flushes the pending output and then closes the connection. */
   end(): void;
-  /** Closes at once. */
+  /** Closes the connection immediately. */
   destroy(): void;
 }
 
 export interface SocketHandler {
-  /** The chunk is the handler's to keep. */
+  /** The handler owns the chunk and may keep it. */
   onData(chunk: Uint8Array): void;
-  /** Everything written has left. */
+  /** Called when all buffered output has been sent. */
   onDrain(): void;
-  /** The other end says no more. @returns whether an answer to it is due; if not, or without this, the connection is closed */
+  /**
+   * Called when the peer closes its sending side. If this method is absent, the connection is closed.
+   *
+   * @returns True to keep the connection open because a response is still due.
+   */
   onEnd?(): boolean;
-  /** The connection is gone, whoever ended it. Called once. */
+  /** Called once when the connection has closed, regardless of which side closed it. */
   onClose(): void;
 }
 
 export interface ListenOptions {
-  /** 0 for any free one. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
-  /** null: every address. */
+  /** The address to bind to, or null for all addresses. */
   readonly host: string | null;
-  /** -1: the system's own choice. */
+  /** The listen backlog, or -1 for the system default. */
   readonly backlog: number;
-  /** Absent: in the clear. */
+  /** The TLS options, which are absent for a plaintext port. */
   readonly tls?: TlsListening;
 }
 
 export interface TlsListening {
   readonly settings: TlsSettings;
-  /** Clients in the clear may come to the same port; the first bytes tell them apart. */
+  /** Whether the port also accepts plaintext clients. The protocol is detected from the first bytes. */
   readonly plainToo: boolean;
   readonly handshakes: HandshakeGate;
 }
 
-/** Told of the connections of which it is not known yet who they are, and may turn them away. */
+/** Tracks the TLS handshakes in progress on a port, and can reject new ones. */
 export interface HandshakeGate {
-  /** A connection has come. False closes it before anything costly is done. */
+  /** Called for each new connection. Returning false closes it before the expensive handshake starts. */
   begin(remoteAddress: string): boolean;
   /**
-   * It is known who it is, or it is gone. Called once for each that was let in, before it is accepted.
+   * Called once for each admitted handshake when it finishes, before the connection is accepted.
    *
-   * @param failed why it will not be accepted; null when it will be
-   * @param left it went by itself, as whoever only looks whether the port is open
+   * @param failure The reason why the handshake failed, or null if it succeeded.
+   * @param closedByPeer Whether the peer disconnected by itself, as a port check does.
    */
   end(remoteAddress: string, failed: string | null, left: boolean): void;
-  /** Keys or certificates were replaced. @param failed why those from before go on being used; null when they do not */
+  /**
+   * Called after the key or certificate files have changed.
+   *
+   * @param failure The reason why the previous files stay in use, or null if the reload succeeded.
+   */
   reloaded(failed: string | null): void;
 }
 
 export interface Listener {
   readonly host: string;
   readonly port: number;
-  /** Stops accepting; accepted connections stay. */
+  /** Stops accepting connections. Existing connections stay open. */
   close(): Promise<void>;
 }
 
 /**
- * Begins to accept connections. `accept` is called for each, over TLS after the handshake; null refuses it.
+ * Starts listening. `accept` is called for each connection, after the handshake on a TLS port, and returns null to
+ * reject it.
  *
- * @throws UsageError when the address cannot be listened on, or a file with keys or certificates cannot be used
+ * @throws UsageError if the address cannot be bound, or if a key or certificate file is unusable.
  */
 export type Listen = (
   options: ListenOptions,

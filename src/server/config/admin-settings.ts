@@ -1,4 +1,4 @@
-/** Keys of the AdminServer and of the metrics provider (JettyAdminServer, PrometheusMetricsProvider). */
+/** Reads the settings of the AdminServer and the metrics provider (JettyAdminServer, PrometheusMetricsProvider). */
 
 import { ConfigError } from './config-error.ts';
 import { KeyReader } from './keys/key-reader.ts';
@@ -6,21 +6,21 @@ import { parseFlag } from './values.ts';
 import type { Properties } from './zoo-cfg.ts';
 
 export interface HttpSettings {
-  /** null: every address. */
+  /** The address to bind to, or null for all addresses. */
   readonly host: string | null;
   readonly port: number;
   readonly idleTimeoutMs: number;
 }
 
-/** The two commands that move a whole state (since 3.9): which are on, and how often. */
+/** The settings of the AdminServer's `snapshot` and `restore` commands, which exist since ZooKeeper 3.9. */
 export interface StateCommandSettings {
   readonly snapshotEnabled: boolean;
   readonly restoreEnabled: boolean;
-  /** serializeLastProcessedZxid.enabled: without it neither works, as in Apache's server. */
+  /** The value of serializeLastProcessedZxid.enabled. As in Apache's server, both commands require it. */
   readonly withLastZxid: boolean;
-  /** admin.rateLimiterIntervalInMS: one call of each in so many ms. */
+  /** The minimum interval between two calls of the same command (admin.rateLimiterIntervalInMS). */
   readonly intervalMs: number;
-  /** The most that a snapshot to restore may have (zooscope.restoreBytesMax). */
+  /** The maximum size of a snapshot that can be restored (zooscope.restoreBytesMax). */
   readonly restoreBytesMax: number;
 }
 
@@ -30,18 +30,21 @@ export interface AdminServerSettings extends HttpSettings {
 }
 
 export interface AdminSettings {
-  /** Null: off. It is on only when it is asked for, as in Apache's 3.10; up to 3.9 it is on. */
+  /**
+   * Null if the AdminServer is disabled. That is the default, as in Apache 3.10. Up to 3.9, Apache enables it by
+   * default.
+   */
   readonly adminServer: AdminServerSettings | null;
-  /** Null: off. */
+  /** Null if the Prometheus endpoint is disabled. */
   readonly prometheus: HttpSettings | null;
 }
 
 const PROMETHEUS = '.PrometheusMetricsProvider';
 const IDLE_MS = 30_000;
-/** Switches of what the AdminServer here does not have. */
+/** Flags that enable AdminServer features which this server does not implement. */
 const REFUSED_WHEN_TRUE = ['portUnification', 'forceHttps', 'needClientAuth'];
 
-/** @throws ConfigError naming the key */
+/** @throws ConfigError if a value is invalid. The message names the key. */
 export function readAdminSettings(properties: Properties): AdminSettings {
   const keys = new KeyReader(properties);
   const text = (key: string): string | null => keys.text(key)?.trim() ?? null;

@@ -1,17 +1,20 @@
-/** Which ports for clients speak TLS (QuorumPeerConfig, NettyServerCnxnFactory). Where none does, its keys count for nothing. */
+/**
+ * Determines which client ports use TLS (QuorumPeerConfig, NettyServerCnxnFactory). If none does, the TLS keys are
+ * ignored.
+ */
 
 import { KeyReader } from './keys/key-reader.ts';
 import { readTlsSettings, type TlsSettings } from './tls-settings.ts';
 import type { ZooCfg } from './zoo-cfg.ts';
 
 export interface ClientPortSettings {
-  /** null: no port speaks TLS. */
+  /** The TLS settings, or null if no client port uses TLS. */
   readonly tls: TlsSettings | null;
-  /** client.portUnification: clientPort takes clients over TLS and in the clear. */
+  /** Whether clientPort accepts both TLS and plaintext connections (client.portUnification). */
   readonly unified: boolean;
 }
 
-/** Whether anybody can come over TLS, and with what. @throws ConfigError naming the key */
+/** @throws ConfigError if a value is invalid. The message names the key. */
 export function readClientPortSettings(config: Pick<ZooCfg, 'secureClientPort' | 'properties'>): ClientPortSettings {
   const unified = new KeyReader(config.properties).flag('client.portUnification');
   const wanted = unified || config.secureClientPort >= 0;

@@ -1,4 +1,4 @@
-/** What is wrong with a configuration: one line, fit for a person, naming the key and the value. */
+/** The error for an invalid server configuration. Its message is one readable line that names the key and the value. */
 
 import { UsageError } from '../../core/model/errors.ts';
 

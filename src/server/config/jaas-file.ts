@@ -1,6 +1,6 @@
 /**
- * A JAAS file (javax.security.auth.login.Configuration), as far as a server needs it, for SASL DIGEST-MD5: the users
- * of a section such as `Server` with their passwords, and who a member of an ensemble is to the others.
+ * Parses the parts of a JAAS file (javax.security.auth.login.Configuration) that SASL DIGEST-MD5 needs: the users and
+ * passwords in a section such as `Server`, and the login that an ensemble member uses with its peers.
  */
 
 import { ConfigError } from './config-error.ts';
@@ -12,8 +12,8 @@ interface LoginModule {
 
 const DIGEST_MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule';
 /**
- * Login modules whose options `user_<name>="<password>"` are the users. Apache's server reads the options whatever the
- * module is (SaslServerCallbackHandler), and people have Kafka's in the file that they share with it.
+ * The login modules whose `user_<name>="<password>"` options define users. Apache's server reads these options from any
+ * module (SaslServerCallbackHandler), and JAAS files that are shared with Kafka often name Kafka's module.
  */
 const MODULES: ReadonlySet<string> = new Set([
   DIGEST_MODULE,
@@ -23,12 +23,12 @@ const FLAGS: ReadonlySet<string> = new Set(['required', 'requisite', 'sufficient
 const USER = 'user_';
 
 /**
- * Passwords by user.
+ * Reads the users of a JAAS section.
  *
- * @param section zookeeper.sasl.serverconfig
- * @param superPassword SASLAuthenticationProvider.superPassword: in place of the file's for `super`
- * @returns null when there is no such section, and so no SASL
- * @throws ConfigError when the file is malformed, or the section asks for what is not supported
+ * @param section The value of zookeeper.sasl.serverconfig.
+ * @param superPassword The value of SASLAuthenticationProvider.superPassword, which overrides the password of `super`.
+ * @returns The passwords by user name, or null if the section does not exist, which disables SASL.
+ * @throws ConfigError if the file is malformed or the section names an unsupported module.
  */
 export function saslUsers(
   text: string,
@@ -47,10 +47,10 @@ export function saslUsers(
 }
 
 /**
- * Who this server is where it logs in: `username` and `password` of a section (DigestLoginModule).
+ * Reads the `username` and `password` with which this server logs in to its peers (DigestLoginModule).
  *
- * @returns null when there is no such section
- * @throws ConfigError when the file is malformed, one of both is missing, or the section asks for what is not supported
+ * @returns The login, or null if the section does not exist.
+ * @throws ConfigError if the file is malformed, either option is missing, or the section names an unsupported module.
  */
 export function saslLogin(text: string, section: string): { readonly user: string; readonly password: string } | null {
   const modules = parseJaas(text).get(section);
@@ -69,22 +69,18 @@ function refuseOthers(section: string, name: string): void {
     throw new ConfigError(`the JAAS section ${section} names ${name}: only ${DIGEST_MODULE} is supported`);
 }
 
-/**
- * Looks whether a file can be read at all.
- *
- * @throws ConfigError with the line and what is wrong there
- */
+/** @throws ConfigError with the line number and the problem if the file is malformed. */
 export function checkJaas(text: string): void {
   parseJaas(text);
 }
 
 interface Token {
   readonly text: string;
-  /** From 1. */
+  /** The 1-based line number. */
   readonly line: number;
 }
 
-/** Takes one token after the other. */
+/** Reads the tokens of a JAAS file in sequence. */
 class Tokens {
   readonly #tokens: readonly Token[];
   #at = 0;
@@ -103,7 +99,7 @@ class Tokens {
     return token.text;
   }
 
-  /** @param what is there else, as in `a flag such as required` */
+  /** @param description Describes the expected token in the error message, such as `a flag such as required`. */
   expect(isIt: (text: string) => boolean, what: string): string {
     const { next } = this;
     if (next !== undefined && !isIt(next))
@@ -115,7 +111,7 @@ class Tokens {
     this.expect((text) => text === wanted, wanted);
   }
 
-  /** The sign that is forgotten most; told at the line that it belongs to. */
+  /** A missing semicolon is the most common mistake, so the error points to the line of the preceding token. */
   semicolon(): void {
     if (this.next !== ';') throw this.#wrong(`a ; is missing behind ${this.#before?.text ?? ''}`);
     this.#at++;
@@ -158,7 +154,7 @@ function readModule(tokens: Tokens): LoginModule {
   return { name, options };
 }
 
-/** Words, quoted texts with their quotes, and the signs { } ; = without comments. */
+/** Splits the text into words, quoted strings (with their quotes) and the symbols { } ; =, and drops comments. */
 function tokensOf(text: string): Token[] {
   const pattern = /\n|\/\/[^\n]*|\/\*[^]*?\*\/|"(?:[^"\\\n]|\\.)*"|[{};=]|[^\s{};="]+|\S/g;
   const tokens: Token[] = [];

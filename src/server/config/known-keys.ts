@@ -1,4 +1,4 @@
-/** What a configuration sets that nobody heeds: keys that would do something and are refused, and slips of the pen. */
+/** Finds configuration entries that this server does not apply: unsupported keys, ignored keys and typos. */
 
 import { ConfigError } from './config-error.ts';
 import type { KeyRow } from './keys/key-row.ts';
@@ -8,16 +8,16 @@ import { AUTH_PROVIDER, PROVIDER_CLASSES } from './provider-classes.ts';
 import type { Properties } from './zoo-cfg.ts';
 
 const PREFIX = 'zookeeper.';
-/** Keys of which there may be many, and one that means nothing in zoo.cfg, in Apache's server as here. */
+/** These match keys with arbitrary suffixes, and one key that has no effect in zoo.cfg, here as in Apache's server. */
 const PATTERNS = [/^authProvider\./, /^superUser(\.|$)/, /^ssl\.x509\./, /^readonlymode\.enabled$/];
 const REFUSED: readonly KeyRow[] = KEY_TABLES.flat().filter(
   ({ here, byPart }) => here === 'refused' && byPart !== true,
 );
 
 /**
- * Refuses what an operator would rely on and not get.
+ * Rejects settings for unsupported features that an operator would rely on.
  *
- * @throws ConfigError naming the key
+ * @throws ConfigError with a message that names the key.
  */
 export function refuseMissingParts(properties: Properties): void {
   for (const { key, standard } of REFUSED) {
@@ -30,14 +30,17 @@ export function refuseMissingParts(properties: Properties): void {
   }
 }
 
-/** A setting that is not heeded, and what follows from that. */
+/** A setting that this server ignores. `so` describes the consequence. */
 export interface LeftOut {
   readonly key: string;
   readonly value: string;
   readonly so: string;
 }
 
-/** What is set and not there, where a server can do without it: Apache's starts as well. */
+/**
+ * Returns the settings for optional features that this server lacks. They do not prevent startup, here as in Apache's
+ * server.
+ */
 export function leftOutProperties(properties: Properties): LeftOut[] {
   const rows = KEY_TABLES.flat().flatMap(({ key, standard, told, does }): LeftOut[] => {
     const value = properties.get(PREFIX + key)?.trim();
@@ -52,7 +55,9 @@ export function leftOutProperties(properties: Properties): LeftOut[] {
   return [...rows, ...providers];
 }
 
-/** What the configuration sets and nothing here knows: most often a slip of the pen. Java's own properties are left alone. */
+/**
+ * Returns the `zookeeper.` properties that are unknown, which are usually typos. Other Java properties are not checked.
+ */
 export function unknownProperties(properties: Properties): string[] {
   const isKnown = (key: string): boolean => isPropertyKey(key) || PATTERNS.some((pattern) => pattern.test(key));
   return [...properties.keys()].filter((name) => name.startsWith(PREFIX) && !isKnown(name.slice(PREFIX.length)));

@@ -1,54 +1,62 @@
-/** What Apache's members of an ensemble take as Java system properties, read and checked (QuorumPeer, Leader, Learner). */
+/** Reads and validates the system properties that apply to ensemble members (QuorumPeer, Leader, Learner). */
 
 import { KeyReader } from './keys/key-reader.ts';
 import type { Properties } from './zoo-cfg.ts';
 
 export interface MemberSettings {
-  /** readonlymode.enabled: without a leader, clients that may read only are served. */
+  /** Whether the server serves read-only clients while it has no leader (readonlymode.enabled). */
   readonly readOnlyMode: boolean;
-  /** leaderServes: a leader takes clients itself. */
+  /** Whether the leader accepts client connections (leaderServes). */
   readonly leaderServes: boolean;
-  /** enableEagerACLCheck: writes that their ACLs forbid are refused before they go to the leader. */
+  /** Whether writes that violate an ACL are rejected before they are forwarded to the leader (enableEagerACLCheck). */
   readonly checksAclsEarly: boolean;
-  /** observerMasterPort: followers take observers there, and observers go there; null where the leader takes them. */
+  /** The port on which followers serve observers (observerMasterPort), or null if observers connect to the leader. */
   readonly observerMasterPort: number | null;
   readonly election: ElectionSettings;
-  /** leaderConnectDelayDuringRetryMs: between two tries to reach a leader. */
+  /** The delay between two attempts to connect to the leader (leaderConnectDelayDuringRetryMs). */
   readonly leaderRetryMs: number;
-  /** observer.election.DelayMs: how long an observer that lost its leader waits at most before it looks for one. */
+  /** The maximum delay before an observer that has lost its leader starts an election (observer.election.DelayMs). */
   readonly observerDelayMs: number;
-  /** observer.reconnectDelayMs: how long at most before it connects to the leader that it has found. */
+  /** The maximum delay before an observer connects to the leader that it has found (observer.reconnectDelayMs). */
   readonly observerConnectDelayMs: number;
   readonly sync: SyncSettings;
 }
 
-/** QuorumCnxManager, FastLeaderElection, Leader */
+/** The leader election settings of Apache's QuorumCnxManager, FastLeaderElection and Leader. */
 export interface ElectionSettings {
-  /** cnxTimeout */
+  /** The timeout for connecting to another member's election port (cnxTimeout). */
   readonly connectTimeoutMs: number;
-  /** quorumCnxnTimeoutMs: for the greeting of who connects; null: syncLimit ticks. */
+  /**
+   * The timeout for the initial message of an incoming connection (quorumCnxnTimeoutMs), or null for syncLimit ticks.
+   */
   readonly greetingTimeoutMs: number | null;
-  /** electionPortBindRetry: so often the port is tried; 0: without end. */
+  /** The number of attempts to bind the election port (electionPortBindRetry), or 0 for no limit. */
   readonly bindAttempts: number;
-  /** fastleader.minNotificationInterval */
+  /** The initial interval for resending an unanswered vote (fastleader.minNotificationInterval). */
   readonly minIntervalMs: number;
-  /** fastleader.maxNotificationInterval */
+  /** The maximum interval for resending an unanswered vote (fastleader.maxNotificationInterval). */
   readonly maxIntervalMs: number;
-  /** leader.maxTimeToWaitForEpoch: a leader gives up after so long when one of its voters looks again; null: never. */
+  /**
+   * The time after which a new leader without a quorum gives up if one of its voters is LOOKING again
+   * (leader.maxTimeToWaitForEpoch). Null disables this check.
+   */
   readonly epochWaitMs: number | null;
 }
 
-/** How a leader brings learners up to date (ZKDatabase, LearnerHandler, LearnerSyncThrottler). */
+/** The settings that control how a leader synchronizes learners (ZKDatabase, LearnerHandler, LearnerSyncThrottler). */
 export interface SyncSettings {
-  /** commitLogCount: committed transactions kept in memory, at least 500. */
+  /** The number of committed transactions that are kept in memory (commitLogCount). The minimum is 500. */
   readonly commitLogCount: number;
-  /** snapshotSizeFactor: what may be read from the log for one learner, as a part of the newest snapshot; below 0: nothing. Null: not set. */
+  /**
+   * The amount of transaction log that may be read to sync one learner, as a fraction of the newest snapshot's size. A
+   * negative value disables syncing from the log, and null means that the key is not set.
+   */
   readonly snapshotSizeFactor: number | null;
-  /** forceSnapshotSync */
+  /** Whether learners always receive a full snapshot (forceSnapshotSync). */
   readonly forceSnapshot: boolean;
-  /** leader.maxConcurrentSnapSyncs: an observer that comes while so many learners are sent snapshots must come again. */
+  /** The number of concurrent SNAP syncs at which further observers are rejected (leader.maxConcurrentSnapSyncs). */
   readonly snapsMax: number;
-  /** leader.maxConcurrentDiffSyncs: likewise of those that are sent transactions. */
+  /** The number of concurrent DIFF syncs at which further observers are rejected (leader.maxConcurrentDiffSyncs). */
   readonly diffsMax: number;
 }
 
@@ -61,9 +69,9 @@ export const SYNC_DEFAULTS: SyncSettings = {
 };
 
 /**
- * Reads the properties that only members heed.
+ * Reads the properties that only ensemble members use.
  *
- * @throws ConfigError naming the property and the value
+ * @throws ConfigError with a message that names the property and its value.
  */
 export function readMemberSettings(properties: Properties): MemberSettings {
   const keys = new KeyReader(properties);
@@ -88,7 +96,7 @@ export function readMemberSettings(properties: Properties): MemberSettings {
     observerConnectDelayMs: whole('observer.reconnectDelayMs'),
     sync: {
       commitLogCount: Math.max(SYNC_DEFAULTS.commitLogCount, whole('commitLogCount')),
-      // More than a snapshot's own size makes no sense: Apache's server takes the default for it.
+      // A factor above 1 is meaningless, so fall back to the default, as Apache's server does.
       snapshotSizeFactor: factor !== null && factor > 1 ? null : factor,
       forceSnapshot: keys.flag('forceSnapshotSync'),
       snapsMax: whole('leader.maxConcurrentSnapSyncs'),

@@ -1,6 +1,6 @@
 /**
- * The text format of java.util.Properties, in which zoo.cfg is written: comments with # or !, keys ended by =, :
- * or white space, lines continued by a trailing backslash, escapes.
+ * Parses the java.util.Properties format, which zoo.cfg uses. It supports comments that start with # or !, keys that
+ * end at =, : or whitespace, line continuation with a trailing backslash, and escape sequences.
  */
 
 import { ConfigError } from './config-error.ts';
@@ -8,9 +8,9 @@ import { ConfigError } from './config-error.ts';
 const BLANK = /[ \t\f]/;
 
 /**
- * Reads properties text. A key given twice has its last value, as in Java.
+ * Parses the text of a properties file. As in Java, the last value of a duplicate key wins.
  *
- * @throws ConfigError when a \u escape is not followed by four hex digits
+ * @throws ConfigError if a \u escape is not followed by four hex digits.
  */
 export function parseProperties(text: string): Map<string, string> {
   const out = new Map<string, string>();
@@ -26,7 +26,9 @@ export function listRawProperties(text: string): Map<string, string> {
   return new Map([...logicalLines(text)].map(splitEntry));
 }
 
-/** Lines without comments and blank ones, continuations joined, leading blanks gone. */
+/**
+ * Yields the logical lines. Comments, empty lines and leading whitespace are removed, and continued lines are joined.
+ */
 function* logicalLines(text: string): Generator<string> {
   const lines = text.split(/\r\n|\n|\r/);
   for (let i = 0; i < lines.length; i++) {
@@ -34,7 +36,7 @@ function* logicalLines(text: string): Generator<string> {
     if (part === '' || part.startsWith('#') || part.startsWith('!')) continue;
     const parts: string[] = [];
     while (endsWithContinuation(part)) {
-      // Joined once: a line that grows with each part is copied as often as there are parts.
+      // Collect the parts and join them once, because repeated concatenation would copy the line for every part.
       parts.push(part.slice(0, -1));
       part = trimStart(lines[++i] ?? '');
     }
@@ -48,14 +50,14 @@ function trimStart(line: string): string {
   return line.slice(at);
 }
 
-/** True when the line ends with an odd number of backslashes. */
+/** Returns whether the line ends with an odd number of backslashes. */
 function endsWithContinuation(line: string): boolean {
   let count = 0;
   while (count < line.length && line[line.length - 1 - count] === '\\') count++;
   return count % 2 === 1;
 }
 
-/** The key ends at the first blank, = or : that no backslash guards; one = or : with blanks around it is dropped. */
+/** Splits a line at the first unescaped whitespace, = or :. One separator and the whitespace around it are dropped. */
 function splitEntry(line: string): [string, string] {
   let end = 0;
   while (end < line.length) {

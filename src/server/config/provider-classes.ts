@@ -1,4 +1,4 @@
-/** The classes that authProvider.N may name (ProviderRegistry). */
+/** The Java class names that authProvider.N may specify (ProviderRegistry). */
 
 const PACKAGE = 'org.apache.zookeeper.server.auth.';
 
@@ -6,7 +6,7 @@ export const AUTH_PROVIDER = /^zookeeper\.authProvider\./;
 export const SASL_PROVIDER_CLASS = `${PACKAGE}SASLAuthenticationProvider`;
 export const X509_PROVIDER_CLASS = `${PACKAGE}X509AuthenticationProvider`;
 
-/** Those that are here. The first two are there without being named. */
+/** The providers that this server implements. The IP and digest providers are active without being configured. */
 export const PROVIDER_CLASSES: ReadonlySet<string> = new Set([
   `${PACKAGE}IPAuthenticationProvider`,
   `${PACKAGE}DigestAuthenticationProvider`,

@@ -1,6 +1,6 @@
 /**
- * SASL between the members of an ensemble (QuorumAuth, QuorumPeerConfig): the keys under `quorum.auth.`,
- * read and checked.
+ * Reads and validates the `quorum.auth.` keys, which configure SASL between ensemble members (QuorumAuth,
+ * QuorumPeerConfig).
  */
 
 import { ConfigError } from './config-error.ts';
@@ -8,11 +8,13 @@ import { KeyReader } from './keys/key-reader.ts';
 import type { Properties } from './zoo-cfg.ts';
 
 export interface QuorumSaslSettings {
-  /** learnerRequireSasl: this server proves who it is wherever it calls. */
+  /** Whether this server authenticates on its outgoing quorum connections (learnerRequireSasl). */
   readonly callerProves: boolean;
-  /** serverRequireSasl: who calls this server and proves nothing is sent away. */
+  /** Whether this server rejects incoming quorum connections that do not authenticate (serverRequireSasl). */
   readonly demanded: boolean;
-  /** Sections of the JAAS file: whom to believe, and who this server is. */
+  /**
+   * The JAAS section that lists the accepted users. `learnerSection` names the section with this server's own login.
+   */
   readonly serverSection: string;
   readonly learnerSection: string;
 }
@@ -20,10 +22,8 @@ export interface QuorumSaslSettings {
 const PREFIX = 'quorum.auth.';
 
 /**
- * Reads the keys.
- *
- * @returns null without `quorum.auth.enableSasl`
- * @throws ConfigError naming the key, also where one is of no use without another
+ * @returns The settings, or null if `quorum.auth.enableSasl` is off.
+ * @throws ConfigError if a value is invalid, or if a key is set without another key that it requires.
  */
 export function readQuorumSasl(properties: Properties): QuorumSaslSettings | null {
   const keys = new KeyReader(properties, { blankIsUnset: true });
@@ -37,7 +37,7 @@ export function readQuorumSasl(properties: Properties): QuorumSaslSettings | nul
   };
   if (demanded && !enabled) needs('serverRequireSasl', 'enableSasl');
   if (callerProves && !enabled) needs('learnerRequireSasl', 'enableSasl');
-  // Members that demand what they do not do themselves could never call each other.
+  // Members that require authentication but do not authenticate themselves could never connect to each other.
   if (demanded && !callerProves) needs('serverRequireSasl', 'learnerRequireSasl');
   const principal = text('kerberos.servicePrincipal');
   if (principal !== '')

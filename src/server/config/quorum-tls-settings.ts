@@ -1,6 +1,6 @@
 /**
- * TLS between the members of an ensemble (QuorumPeerConfig, QuorumX509Util): `sslQuorum`, `portUnification`
- * and the keys under `ssl.quorum.`, read and checked.
+ * Reads and validates the settings for TLS between ensemble members: `sslQuorum`, `portUnification` and the
+ * `ssl.quorum.` keys (QuorumPeerConfig, QuorumX509Util).
  */
 
 import { ConfigError } from './config-error.ts';
@@ -9,31 +9,38 @@ import { KeyReader } from './keys/key-reader.ts';
 import type { Properties } from './zoo-cfg.ts';
 
 export interface QuorumTlsSettings {
-  /** The trust store is always there. */
+  /** These TLS settings always include a trust store. */
   readonly tls: TlsSettings;
-  /** sslQuorum: other members are called over TLS. */
+  /** Whether outgoing connections to other members use TLS (sslQuorum). */
   readonly callsOverTls: boolean;
-  /** portUnification, or no sslQuorum: members may come in the clear as well; the first bytes tell them apart. */
+  /**
+   * Whether incoming plaintext connections are accepted too, which is the case with portUnification or without
+   * sslQuorum. The protocol is detected from the first bytes.
+   */
   readonly plainToo: boolean;
-  /** hostnameVerification: a member that is called must show a certificate with its address or its host's name. */
+  /**
+   * Whether the peer of an outgoing connection must present a certificate for its address or host name
+   * (hostnameVerification).
+   */
   readonly checksCalled: boolean;
-  /** clientHostnameVerification: likewise a member that calls. */
+  /**
+   * Whether the peer of an incoming connection must present a certificate for its address or host name
+   * (clientHostnameVerification).
+   */
   readonly checksCallers: boolean;
-  /** allowReverseDnsLookup: an address may be looked up to find the name. */
+  /** Whether a reverse DNS lookup may be used to find a peer's host name (allowReverseDnsLookup). */
   readonly reverseLookup: boolean;
 }
 
 const PREFIX = 'ssl.quorum.';
-/** So many members come at once, and never more. */
+/** The limit on concurrent TLS handshakes. No ensemble has more members that connect at the same time. */
 const HANDSHAKES_MAX = 64;
-/** Switches of what is not here. */
+/** Flags that enable features which this server does not implement. */
 const REFUSED_WHEN_TRUE = ['crl', 'ocsp'];
 
 /**
- * Reads the keys.
- *
- * @returns null when members speak in the clear alone
- * @throws ConfigError naming the key
+ * @returns The settings, or null if members use only plaintext connections.
+ * @throws ConfigError if a value is invalid. The message names the key.
  */
 export function readQuorumTls(properties: Properties): QuorumTlsSettings | null {
   const keys = new KeyReader(properties, { blankIsUnset: true });

@@ -1,4 +1,7 @@
-/** Who has to prove who they are, and how: properties of authentication beyond digest and SASL (AuthenticationHelper, X509AuthenticationProvider). */
+/**
+ * Reads the properties for X.509 authentication and for enforced authentication (AuthenticationHelper,
+ * X509AuthenticationProvider).
+ */
 
 import { ConfigError } from './config-error.ts';
 import { KeyReader } from './keys/key-reader.ts';
@@ -6,21 +9,17 @@ import { AUTH_PROVIDER, X509_PROVIDER_CLASS } from './provider-classes.ts';
 import type { Properties } from './zoo-cfg.ts';
 
 export interface SecuritySettings {
-  /** authProvider.N names X509: its ids may stand in ACLs even where no port speaks TLS. */
+  /** Whether authProvider.N lists the X.509 provider. If so, ACLs may contain x509 ids even if no port uses TLS. */
   readonly x509InAcls: boolean;
-  /** X509AuthenticationProvider.superUser: the owner of a certificate who may do everything. */
+  /** The certificate subject that has all permissions (X509AuthenticationProvider.superUser). */
   readonly x509SuperUser: string | null;
-  /** A client needs an identity of one of these schemes before anything else; null: none. */
+  /** A client must authenticate with one of these schemes before it sends other requests. Null disables this check. */
   readonly enforcedSchemes: ReadonlySet<string> | null;
 }
 
 const SCHEMES = 'zookeeper.enforce.auth.schemes';
 
-/**
- * Reads the properties.
- *
- * @throws ConfigError naming the property
- */
+/** @throws ConfigError if a value is invalid. The message names the property. */
 export function readSecuritySettings(properties: Properties): SecuritySettings {
   return {
     x509InAcls: [...properties].some(
@@ -31,7 +30,9 @@ export function readSecuritySettings(properties: Properties): SecuritySettings {
   };
 }
 
-/** By AuthenticationHelper: the older property demands SASL and nothing else, whatever the newer ones say. */
+/**
+ * As in AuthenticationHelper, the legacy sessionRequireClientSASLAuth enforces only SASL and overrides enforce.auth.*.
+ */
 function readEnforcedSchemes(properties: Properties): ReadonlySet<string> | null {
   const keys = new KeyReader(properties, { byProperty: true });
   if (keys.flag('sessionRequireClientSASLAuth')) return new Set(['sasl']);
@@ -46,9 +47,9 @@ function readEnforcedSchemes(properties: Properties): ReadonlySet<string> | null
 }
 
 /**
- * Refuses a scheme that nobody could ever prove.
+ * Rejects an enforced scheme that this server does not offer, because no client could ever satisfy it.
  *
- * @throws ConfigError naming the scheme
+ * @throws ConfigError with a message that names the scheme.
  */
 export function checkEnforcedSchemes(
   { enforcedSchemes }: SecuritySettings,

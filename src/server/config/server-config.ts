@@ -1,6 +1,6 @@
 /**
- * Everything that zoo.cfg and -D properties say, read once, before anything starts: a value that is wrong, or that this
- * server cannot do, is refused here and nowhere later. In: zoo.cfg as parsed. Out: typed values.
+ * Converts the parsed zoo.cfg and the -D properties to typed settings. This happens once before startup, so an invalid
+ * or unsupported value is always rejected here and never later.
  */
 
 import type { Logger } from '../../core/base/logger.ts';
@@ -12,24 +12,24 @@ import { readQuorumSasl, type QuorumSaslSettings } from './quorum-sasl-settings.
 import { readSettings, type Settings } from './settings.ts';
 import type { ZooCfg } from './zoo-cfg.ts';
 
-/** What every server heeds. */
+/** The configuration that every server uses. */
 export interface ServerConfig extends ZooCfg {
   readonly settings: Settings;
   readonly admin: AdminSettings;
   readonly clientPorts: ClientPortSettings;
 }
 
-/** What a member of an ensemble heeds beside that. */
+/** The configuration of an ensemble member, which extends that of a standalone server. */
 export interface PeerConfig extends ServerConfig {
   readonly member: MemberSettings;
-  /** null: members prove nothing to each other. */
+  /** The quorum SASL settings, or null if members do not authenticate each other. */
   readonly quorumSasl: QuorumSaslSettings | null;
 }
 
 /**
- * Reads what every server heeds, and tells the log of keys that none does.
+ * Reads the settings that every server uses, and logs a warning for each ignored or unknown key.
  *
- * @throws ConfigError for a property that is wrong or not supported
+ * @throws ConfigError if a property is invalid or unsupported.
  */
 export function readServerConfig(cfg: ZooCfg, logger: Logger): ServerConfig {
   const { properties } = cfg;
@@ -42,7 +42,11 @@ export function readServerConfig(cfg: ZooCfg, logger: Logger): ServerConfig {
   return { ...cfg, settings, admin: readAdminSettings(properties), clientPorts: readClientPortSettings(cfg) };
 }
 
-/** As `readServerConfig`, for a member of an ensemble. @throws ConfigError */
+/**
+ * Reads the same settings as `readServerConfig`, plus those of an ensemble member.
+ *
+ * @throws ConfigError if a property is invalid or unsupported.
+ */
 export function readPeerConfig(cfg: ZooCfg, logger: Logger): PeerConfig {
   const config = readServerConfig(cfg, logger);
   return { ...config, member: readMemberSettings(cfg.properties), quorumSasl: readQuorumSasl(cfg.properties) };

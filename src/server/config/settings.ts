@@ -1,4 +1,4 @@
-/** What Apache's server takes as Java system properties, read and checked. */
+/** Reads and validates the settings that Apache's server takes from Java system properties. */
 
 import { ConfigError } from './config-error.ts';
 import { KeyReader } from './keys/key-reader.ts';
@@ -8,26 +8,26 @@ import { readThrottleSettings, type ThrottleSettings } from './throttle-settings
 import type { Properties } from './zoo-cfg.ts';
 
 export interface Settings {
-  /** jute.maxbuffer: the longest request, in bytes. */
+  /** The maximum size of a request in bytes (jute.maxbuffer). */
   readonly requestBytesMax: number;
   readonly globalOutstandingLimit: number;
-  /** Connections in all; 0: no limit. */
+  /** The maximum total number of connections, or 0 for no limit. */
   readonly connectionsMax: number;
   readonly sessionlessTimeoutMs: number;
   readonly snapCount: number;
-  /** zookeeper.preAllocSize is in KiB; this is in bytes. */
+  /** The value of zookeeper.preAllocSize, converted from KiB to bytes. */
   readonly preallocateBytes: number;
-  /** A log above this size is followed by a new one; 0: only snapshots roll it. */
+  /** The size above which the transaction log is rolled over. If it is 0, the log rolls over only at snapshots. */
   readonly logBytesMax: number;
   readonly forceSync: boolean;
-  /** A snapshot is also due after so many bytes of log; 0: only by count (snapSizeLimitInKb). */
+  /** The number of logged bytes that triggers a snapshot (snapSizeLimitInKb). If it is 0, only snapCount applies. */
   readonly snapshotLogBytes: number;
-  /** snapshot.compression.method, as the name's ending. */
+  /** The value of snapshot.compression.method, which is also the snapshot's file name extension. */
   readonly snapshotCompression: 'none' | 'gz' | 'snappy';
-  /** fsync.warningthresholdms */
+  /** An fsync that takes longer than this is logged as a warning (fsync.warningthresholdms). */
   readonly fsyncWarningMs: number;
   readonly trustEmptySnapshot: boolean;
-  /** serializeLastProcessedZxid.enabled */
+  /** Whether snapshots end with the last processed zxid (serializeLastProcessedZxid.enabled). */
   readonly snapshotsEndWithZxid: boolean;
   readonly extendedTypes: boolean;
   readonly digestEnabled: boolean;
@@ -37,31 +37,34 @@ export interface Settings {
   readonly superDigest: string | null;
   readonly digestAlgorithm: string;
   readonly digestAuthEnabled: boolean;
-  /** authProvider.N names SASL: its ids may stand in ACLs. */
+  /** Whether authProvider.N lists the SASL provider, which allows sasl ids in ACLs. */
   readonly saslInAcls: boolean;
-  /** letAnySaslUserDoX: an id in ACLs that stands for every SASL user. */
+  /** An ACL id that matches every SASL user (letAnySaslUserDoX). */
   readonly saslAnyUser: string | null;
-  /** superUser and superUser.N: SASL users who may do everything. */
+  /** The SASL users that have all permissions (superUser and superUser.N). */
   readonly saslSuperUsers: ReadonlySet<string>;
-  /** SASLAuthenticationProvider.superPassword: over the JAAS file's password of `super`. */
+  /** Overrides the password of the user `super` in the JAAS file (SASLAuthenticationProvider.superPassword). */
   readonly saslSuperPassword: string | null;
-  /** sasl.serverconfig: the section of the JAAS file. */
+  /** The name of the server's section in the JAAS file (sasl.serverconfig). */
   readonly saslSection: string;
-  /** allowSaslFailedClients: whoever fails stays, without the identity. */
+  /** Whether a client stays connected, unauthenticated, after a failed SASL login (allowSaslFailedClients). */
   readonly saslFailedMayStay: boolean;
   readonly containerCheckMs: number;
   readonly containerDeletesPerMinute: number;
-  /** 0: containers that never had a child stay, as they do by default up to 3.9; 3.10 takes them away after 5 minutes. */
+  /**
+   * The age at which a container that never had a child is deleted, or 0 to keep it. Apache's default is 0 up to 3.9
+   * and 5 minutes in 3.10.
+   */
   readonly containerNeverUsedMs: number;
-  /** Words that may be asked; `*` has become all of them. */
+  /** The whitelisted four-letter commands. The wildcard `*` is represented as 'all'. */
   readonly words: ReadonlySet<string> | 'all';
   readonly security: SecuritySettings;
   readonly throttle: ThrottleSettings;
-  /** audit.enable: the audit log is on. */
+  /** Whether the audit log is enabled (audit.enable). */
   readonly audit: boolean;
-  /** exists asks for READ, as Apache's servers do since 3.8.4 (zooscope.existsNeedsRead). */
+  /** Whether `exists` requires READ permission, as in Apache's server since 3.8.4 (zooscope.existsNeedsRead). */
   readonly existsNeedsRead: boolean;
-  /** Watch events go only to those who may READ, as since 3.8.4 (zooscope.eventsNeedRead). */
+  /** Whether watch events require READ permission, as in Apache's server since 3.8.4 (zooscope.eventsNeedRead). */
   readonly eventsNeedRead: boolean;
   /** The events that setWatches replays also require READ (3.8.7, 3.9.6 and later). */
   readonly replayedEventsNeedRead: boolean;
@@ -74,9 +77,9 @@ export interface Settings {
 const KIB = 1024;
 
 /**
- * Reads the properties that this server knows; others are left alone.
+ * Reads the properties that this server knows, and ignores all others.
  *
- * @throws ConfigError naming the property and the value
+ * @throws ConfigError with a message that names the property and its value.
  */
 export function readSettings(properties: Properties): Settings {
   const keys = new KeyReader(properties, { byProperty: true });
@@ -129,12 +132,12 @@ export function readSettings(properties: Properties): Settings {
   };
 }
 
-/** @throws ConfigError naming the property and the value */
+/** @throws ConfigError if audit.enable is not a valid boolean. */
 export function wantsAudit(properties: Properties): boolean {
   return new KeyReader(properties, { byProperty: true }).flag('audit.enable');
 }
 
-/** By SnapStream.StreamMode, which takes a word that it does not know for no compression; here it is a mistake. */
+/** Follows SnapStream.StreamMode, except that an unknown method is an error instead of meaning no compression. */
 function readCompression(text: string): Settings['snapshotCompression'] {
   const value = text.trim();
   if (value === '' || value === 'checked') return 'none';
@@ -142,7 +145,7 @@ function readCompression(text: string): Settings['snapshotCompression'] {
   throw new ConfigError(`snapshot.compression.method=${text}: gz, snappy or nothing is needed`);
 }
 
-/** Two words may be asked whatever the list says (FourLetterCommands.isEnabled). */
+/** `srvr` is always allowed, and so is `isro` if read-only mode is enabled (FourLetterCommands.isEnabled). */
 function readWords(text: string | null, readOnlyMode: boolean): ReadonlySet<string> | 'all' {
   const words = (text ?? '')
     .split(',')

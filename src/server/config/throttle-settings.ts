@@ -1,50 +1,46 @@
-/** What a server takes on at once, and what it does with more (BlueThrottle, RequestThrottler). */
+/** Reads the settings for connection and request throttling (BlueThrottle, RequestThrottler). */
 
 import { KeyReader } from './keys/key-reader.ts';
 import type { Properties } from './zoo-cfg.ts';
 
-/** Tokens that sessions cost when clients connect. */
+/** The settings of the token bucket that limits how fast clients can open sessions. */
 export interface ConnectionThrottleSettings {
-  /** 0: nobody is held up. */
+  /** The capacity of the token bucket. 0 disables connection throttling. */
   readonly tokens: number;
   readonly fillTimeMs: number;
   readonly fillCount: number;
-  /** -1: nobody is turned away by chance. */
+  /** The minimum time between changes of the drop probability. -1 disables random dropping. */
   readonly freezeTimeMs: number;
   readonly dropIncrease: number;
   readonly dropDecrease: number;
   readonly decreaseRatio: number;
-  /** Tokens per session, by kind; null: one each. */
+  /** The token cost of each kind of session, or null if every session costs one token. */
   readonly weights: { readonly global: number; readonly local: number; readonly renew: number } | null;
 }
 
 export interface RequestThrottleSettings {
-  /** Requests in the stages at one time; 0: no limit. */
+  /** The maximum number of requests in the processor pipeline, or 0 for no limit. */
   readonly requestsMax: number;
-  /** How often those that wait are looked at, in ms. */
+  /** The interval at which waiting requests are checked again. */
   readonly stallTimeMs: number;
-  /** Drop what nobody waits for any more, and its connection with it. */
+  /** Whether to drop stale requests and close their connections. */
   readonly dropStale: boolean;
   readonly staleByConnection: boolean;
   readonly staleByLatency: boolean;
-  /** A request that waited longer is turned away (-127); 0: none. */
+  /** A request that has waited longer than this is rejected with ThrottledOp (-127). 0 disables the limit. */
   readonly waitTimeMs: number;
 }
 
 export interface ThrottleSettings {
   readonly connections: ConnectionThrottleSettings;
   readonly requests: RequestThrottleSettings;
-  /** A request above this many bytes is a large one; -1: none is. */
+  /** The size above which a request counts as large, or -1 if no request does. */
   readonly largeRequestBytes: number;
-  /** Large requests at one time, in bytes. */
+  /** The maximum total size of the large requests that are in progress. */
   readonly largeRequestBytesMax: number;
 }
 
-/**
- * Reads the properties.
- *
- * @throws ConfigError naming the property and the value
- */
+/** @throws ConfigError with a message that names the invalid property and its value. */
 export function readThrottleSettings(properties: Properties): ThrottleSettings {
   const keys = new KeyReader(properties, { byProperty: true });
   return {
@@ -62,7 +58,10 @@ export function readThrottleSettings(properties: Properties): ThrottleSettings {
   };
 }
 
-/** With weights, tokens count whole global sessions. A weight that makes no sense is replaced as Apache's server does. */
+/**
+ * If weights are enabled, the configured token counts are in units of global sessions. An invalid weight is replaced in
+ * the same way as in Apache's server.
+ */
 function readConnectionThrottle(keys: KeyReader): ConnectionThrottleSettings {
   const weigh = (name: string, fallback: number, least: number): number => {
     const weight = keys.whole(`connection_throttle_${name}_session_weight`);

@@ -1,12 +1,12 @@
-/** Names of TLS protocols and cipher suites as Java spells them, turned into OpenSSL's. */
+/** Converts Java's names for TLS protocols and cipher suites to OpenSSL's names. */
 
 import { ConfigError } from './config-error.ts';
 
-/** Those that are still safe; older ones are refused, as by Java's own defaults. */
+/** The supported TLS versions. Older versions are insecure and are rejected, as they are by default in Java. */
 export const TLS_VERSIONS = ['TLSv1.2', 'TLSv1.3'] as const;
 export type TlsVersion = (typeof TLS_VERSIONS)[number];
 
-/** OpenSSL's names by Java's. Suites of TLS 1.3 have one name everywhere. */
+/** Maps Java's cipher suite names to OpenSSL's. TLS 1.3 suites have the same name in both. */
 const SUITES: ReadonlyMap<string, string> = new Map([
   ['TLS_AES_128_GCM_SHA256', 'TLS_AES_128_GCM_SHA256'],
   ['TLS_AES_256_GCM_SHA384', 'TLS_AES_256_GCM_SHA384'],
@@ -41,10 +41,10 @@ const SUITES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Cipher suites as OpenSSL lists them.
+ * Converts a list of cipher suites to an OpenSSL cipher string.
  *
- * @param text Java's names between commas
- * @throws ConfigError naming the first that is not known
+ * @param text Comma-separated Java suite names.
+ * @throws ConfigError that names the first unknown suite.
  */
 export function parseCipherSuites(key: string, text: string): string {
   return names(text)
@@ -58,10 +58,10 @@ export function parseCipherSuites(key: string, text: string): string {
 }
 
 /**
- * The versions of TLS that are spoken, the lowest first.
+ * Parses a list of TLS versions and returns them in ascending order.
  *
- * @param text Java's names between commas
- * @throws ConfigError naming the first that is not supported
+ * @param text Comma-separated Java protocol names.
+ * @throws ConfigError that names the first unsupported version.
  */
 export function parseTlsVersions(key: string, text: string): readonly TlsVersion[] {
   const given = names(text);

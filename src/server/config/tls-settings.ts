@@ -1,6 +1,6 @@
 /**
- * The `ssl.` keys of the client port (X509Util, ClientX509Util, SSLContextAndOptions), read and checked,
- * and those of them that the ports between members have as well. Files are only named here: whoever listens reads them.
+ * Reads and validates the `ssl.` keys of the client port (X509Util, ClientX509Util, SSLContextAndOptions). The quorum
+ * ports share most of this code. Key and certificate files are only named here; the listener reads them.
  */
 
 import { ConfigError } from './config-error.ts';
@@ -10,48 +10,51 @@ import { X509_PROVIDER_CLASS } from './provider-classes.ts';
 import { parseFlag } from './values.ts';
 import type { Properties } from './zoo-cfg.ts';
 
-/** A file with keys or certificates. */
+/** The location and password of a key store or trust store. */
 export interface StoreSettings {
-  /** The key that names the file, for messages. */
+  /** The configuration key that specifies the file, for use in error messages. */
   readonly key: string;
   readonly location: string;
   readonly password: string;
-  /** A file with the password, over `password`. */
+  /** The path of a file that contains the password. It takes precedence over `password`. */
   readonly passwordPath: string | null;
 }
 
 export interface TlsSettings {
   readonly keyStore: StoreSettings;
-  /** null: nobody's certificate is trusted. */
+  /** The trust store, or null if no client certificate is trusted. */
   readonly trustStore: StoreSettings | null;
-  /** Whether a client must show a certificate, may, or is not asked. */
+  /** Whether a client certificate is required, optional or not requested. */
   readonly clientAuth: 'need' | 'want' | 'none';
-  /** Lowest first; neighbours. */
+  /** The enabled TLS versions, as a contiguous range in ascending order. */
   readonly versions: readonly TlsVersion[];
-  /** As OpenSSL lists them; null: what it does by itself. */
+  /** An OpenSSL cipher string, or null for OpenSSL's defaults. */
   readonly ciphers: string | null;
   /** The same suites in the same order, under the Java names that the configuration uses. */
   readonly javaSuiteNames?: readonly string[];
-  /** How long the first bytes may take on a port for both kinds of client, in ms. */
+  /** How long a unified port waits for the first bytes, which show whether the client uses TLS. */
   readonly detectionTimeoutMs: number;
-  /** netty.server.outstandingHandshake.limit: handshakes at one time; 0: no limit. */
+  /** The maximum number of concurrent handshakes, or 0 for no limit (netty.server.outstandingHandshake.limit). */
   readonly handshakesMax: number;
-  /** client.certReload, sslQuorumReloadCertFiles: what is put in place of the files counts for those who come after. */
+  /**
+   * Whether changed key and certificate files are reloaded for new connections (client.certReload,
+   * sslQuorumReloadCertFiles).
+   */
   readonly reload: boolean;
 }
 
 const PREFIX = 'zookeeper.ssl.';
 const DETECTION_MS = 5_000;
-/** Switches of what is not here. */
+/** Flags that enable features which this server does not implement. */
 const REFUSED_WHEN_TRUE = ['ssl.crl', 'ssl.ocsp', 'ssl.clientHostnameVerification'];
 
-/** What a port for TLS has, whoever comes to it. */
+/** The TLS settings that client ports and quorum ports have in common. */
 export type PortTls = Omit<TlsSettings, 'handshakesMax' | 'reload'>;
 
 /**
- * Reads the keys of the client port.
+ * Reads the TLS settings of the client port.
  *
- * @throws ConfigError naming the key
+ * @throws ConfigError with a message that names the invalid key.
  */
 export function readTlsSettings(properties: Properties): TlsSettings {
   refuseUnsupported(properties);
@@ -70,10 +73,10 @@ export function readTlsSettings(properties: Properties): TlsSettings {
 }
 
 /**
- * Reads the keys that every port for TLS has.
+ * Reads the TLS keys that client ports and quorum ports have in common.
  *
- * @param prefix what the keys begin with, such as `ssl.`
- * @throws ConfigError naming the key
+ * @param prefix The prefix of the keys, such as `ssl.`.
+ * @throws ConfigError with a message that names the invalid key.
  */
 export function readPortTls(properties: Properties, prefix: string): PortTls {
   const keys = new KeyReader(properties, { blankIsUnset: true });
@@ -103,7 +106,7 @@ function refuseUnsupported(properties: Properties): void {
   if (supplier !== undefined)
     throw new ConfigError(`ssl.context.supplier.class=${supplier}: a Java class cannot be used here`);
   for (const name of properties.keys()) {
-    // Not Apache's, but of builds that are about: whoever sets them counts on other identities than the subject's name.
+    // These keys come from non-Apache builds. An operator who sets them expects identities other than the subject name.
     if (name.startsWith(`${PREFIX}x509.`)) throw new ConfigError(`${name.slice('zookeeper.'.length)}: not supported`);
   }
   const provider = properties.get(`${PREFIX}authProvider`)?.trim() ?? 'x509';
@@ -128,7 +131,10 @@ function readStore(
   };
 }
 
-/** By KeyStoreFileType. What a file is shows in what it holds: since Java 9 keytool writes PKCS#12 into what people call .jks. */
+/**
+ * The types that Apache's KeyStoreFileType defines. The real format is detected from the file's contents, because
+ * keytool has written PKCS#12 into .jks files since Java 9.
+ */
 const STORE_TYPES: ReadonlySet<string> = new Set(['PEM', 'PKCS12', 'JKS']);
 
 function checkStoreType(key: string, type: string | null): void {
@@ -143,8 +149,8 @@ function readClientAuth(prefix: string, text: string | null): TlsSettings['clien
 }
 
 /**
- * ssl.enabledProtocols counts, else ssl.protocol: the highest, and those that Java enables with it. By itself a server
- * up to 3.8.1 speaks TLS 1.2 alone, a later one 1.3 as well; here as the later ones do.
+ * Uses ssl.enabledProtocols if it is set. Otherwise ssl.protocol names the highest version, and lower ones are enabled
+ * too, as in Java. The default includes TLS 1.3, like Apache's servers after 3.8.1.
  */
 function readVersions(prefix: string, get: (name: string) => string | null): readonly TlsVersion[] {
   const protocol = get('protocol');

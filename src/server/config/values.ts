@@ -1,4 +1,7 @@
-/** Values of configuration keys and properties: read, checked, and refused by one line naming key and value. */
+/**
+ * Parsers for configuration values. Each one rejects an invalid value with a one-line error that names the key and the
+ * value.
+ */
 
 import { ConfigError } from './config-error.ts';
 
@@ -10,9 +13,9 @@ export interface Range {
 const INT_MAX = 0x7fff_ffff;
 
 /**
- * A whole number within a range.
+ * Parses a decimal integer.
  *
- * @throws ConfigError naming the key and the value
+ * @throws ConfigError if the text is not an integer within the range.
  */
 export function parseWhole(key: string, text: string, range: Partial<Range> = {}): number {
   const { min = -INT_MAX - 1, max = INT_MAX } = range;
@@ -24,10 +27,10 @@ export function parseWhole(key: string, text: string, range: Partial<Range> = {}
 }
 
 /**
- * A whole number where Apache's server asks Java for a property: hexadecimal, too, as in `-Djute.maxbuffer=0x200000`
- * (Integer.decode; its octal numbers are read as decimal here, which nobody means otherwise).
+ * Parses an integer system property, which may be hexadecimal, as in `-Djute.maxbuffer=0x200000`. Unlike Java's
+ * Integer.decode, a leading zero does not mean octal, because users never intend that.
  *
- * @throws ConfigError naming the property and the value
+ * @throws ConfigError if the text is not an integer within the range.
  */
 export function parsePropertyWhole(name: string, text: string, range: Partial<Range> = {}): number {
   const hex = /^\s*([+-]?)(?:0x|#)([0-9a-f]{1,12})\s*$/i.exec(text);
@@ -38,11 +41,12 @@ export function parsePropertyWhole(name: string, text: string, range: Partial<Ra
 const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
 
 /**
- * A time with its unit, such as `10m`, as Apache's server reads some since 3.10 (Time.parseTimeInterval).
+ * Parses a duration such as `10m`, a format that Apache's server accepts for some keys since 3.10
+ * (Time.parseTimeInterval).
  *
- * @param unit what a bare number counts
- * @returns ms
- * @throws ConfigError naming the key and the value
+ * @param unit The unit of a number that has no suffix.
+ * @returns The duration in milliseconds.
+ * @throws ConfigError if the text is not a valid duration.
  */
 export function parseInterval(key: string, text: string, unit: keyof typeof UNIT_MS): number {
   const [, number = '', given = ''] = /^\s*([+-]?\d{1,10})(ms|[smhd])?\s*$/i.exec(text) ?? [];
@@ -52,9 +56,9 @@ export function parseInterval(key: string, text: string, unit: keyof typeof UNIT
 }
 
 /**
- * true or false, whatever the case.
+ * Parses `true` or `false`, ignoring case.
  *
- * @throws ConfigError naming the key and the value
+ * @throws ConfigError for any other value.
  */
 export function parseFlag(key: string, text: string): boolean {
   const value = text.trim().toLowerCase();
@@ -64,9 +68,9 @@ export function parseFlag(key: string, text: string): boolean {
 }
 
 /**
- * yes or no, as skipACL and forceSync have it.
+ * Parses the `yes` or `no` of keys such as skipACL and forceSync. `true` and `false` are accepted too.
  *
- * @throws ConfigError naming the key and the value
+ * @throws ConfigError for any other value.
  */
 export function parseYesNo(key: string, text: string): boolean {
   const value = text.trim().toLowerCase();
@@ -76,9 +80,9 @@ export function parseYesNo(key: string, text: string): boolean {
 }
 
 /**
- * A number that may have a fraction.
+ * Parses a number that may have a fractional part.
  *
- * @throws ConfigError naming the key and the value
+ * @throws ConfigError if the text is not a number.
  */
 export function parseDecimal(key: string, text: string): number {
   const value = text.trim();

@@ -1,6 +1,6 @@
 /**
- * zoo.cfg of one server standing alone (QuorumPeerConfig). In: the file's text and -D properties.
- * Out: what it says, checked. What this server cannot do is refused, never silently ignored.
+ * Parses and validates the zoo.cfg of a standalone server, together with its -D properties (QuorumPeerConfig).
+ * Unsupported settings are rejected, never silently ignored.
  */
 
 import { ConfigError } from './config-error.ts';
@@ -8,46 +8,46 @@ import { parseProperties } from './properties.ts';
 import { keyRow } from './keys/keys.ts';
 import { parseFlag, parseInterval, parseWhole } from './values.ts';
 
-/** Properties by their Java names, such as `zookeeper.snapCount` and `jute.maxbuffer`. */
+/** System properties by their Java names, such as `zookeeper.snapCount` and `jute.maxbuffer`. */
 export type Properties = ReadonlyMap<string, string>;
 
 export interface ZooCfg {
   readonly dataDir: string;
-  /** Where the transaction logs go; dataDir unless said otherwise. */
+  /** The directory of the transaction logs. Defaults to dataDir. */
   readonly dataLogDir: string;
   readonly tickMs: number;
-  /** -1: none, which only a server with a secure port may have. */
+  /** The plaintext client port, or -1 if there is none. In that case a secure port is required. */
   readonly clientPort: number;
-  /** null: every address of the machine. */
+  /** The address to bind the plaintext port to, or null for all addresses. */
   readonly clientPortAddress: string | null;
-  /** For TLS; -1: none. */
+  /** The TLS client port, or -1 if there is none. */
   readonly secureClientPort: number;
-  /** null: every address of the machine. */
+  /** The address to bind the TLS port to, or null for all addresses. */
   readonly secureClientPortAddress: string | null;
-  /** -1: what the system does by itself. */
+  /** The listen backlog, or -1 for the system default. */
   readonly clientPortListenBacklog: number;
-  /** Connections from one address; 0: no limit. */
+  /** The maximum number of connections from one address, or 0 for no limit. */
   readonly maxClientCnxns: number;
   readonly minSessionTimeoutMs: number;
   readonly maxSessionTimeoutMs: number;
   readonly snapRetainCount: number;
-  /** 0: off. */
+  /** The interval between purges of old snapshots and logs, or 0 to disable purging. */
   readonly purgeIntervalMs: number;
   readonly reconfigEnabled: boolean;
-  /** Sessions of a member's clients begin as its own business, without a transaction. A server standing alone never asks. */
+  /** Whether sessions start as local sessions, which need no transaction. A standalone server ignores this setting. */
   readonly localSessionsEnabled: boolean;
-  /** They become the whole ensemble's when they want an ephemeral node; otherwise that is refused. */
+  /** Whether a local session becomes global when it creates an ephemeral znode. If false, that request is rejected. */
   readonly localSessionsUpgradingEnabled: boolean;
-  /** -D properties and, over them, the file's other keys as `zookeeper.<key>`. */
+  /** The -D properties, overridden by the file's remaining keys, which are stored as `zookeeper.<key>`. */
   readonly properties: Properties;
 }
 
-/** Keys of an ensemble and of other parts that are not here yet. */
+/** Keys for ensembles and for other features that a standalone server does not support. */
 const UNSUPPORTED = new Set(['dynamicConfigFile', 'oraclePath']);
 const UNSUPPORTED_START = ['server.', 'group.', 'weight.'];
-/** Switches of such parts: they may stand in a file as long as they are off. */
+/** Flags for unsupported features. They are allowed in the file as long as they are false. */
 const UNSUPPORTED_WHEN_TRUE = new Set(['multiAddress.enabled']);
-/** Keys that only an ensemble uses; their values are checked all the same. */
+/** Keys that only an ensemble uses. A standalone server still validates their values. */
 const ENSEMBLE_NUMBERS = new Set([
   'initLimit',
   'syncLimit',
@@ -80,7 +80,7 @@ class Reader {
     return value === undefined || value === '' ? null : value;
   }
 
-  /** What its row says when it is not set; NaN where that says nothing. */
+  /** Reads an integer. An unset key returns its default, or NaN if it has no default. */
   whole(key: string, least = keyRow(key).min ?? INT_MIN): number {
     const text = this.string(key) ?? keyRow(key).standard;
     return text === null ? Number.NaN : parseWhole(key, text, { min: least });
@@ -95,19 +95,19 @@ class Reader {
   }
 }
 
-/** For a member of an ensemble, whose keys somebody else reads. */
+/** Options for parsing the zoo.cfg of an ensemble member, whose ensemble keys are parsed separately. */
 export interface ZooCfgOptions {
-  /** Keys that are passed over. */
+  /** Returns true for keys that the caller handles, which this parser then ignores. */
   readonly elsewhere?: (key: string) => boolean;
-  /** The client port may stand in the server's own line. */
+  /** Whether clientPort may be missing, because the member's own `server.N` line can specify it. */
   readonly portElsewhere?: boolean;
 }
 
 /**
- * Reads the text of a zoo.cfg.
+ * Parses the text of a zoo.cfg.
  *
- * @param defines -D properties; a key of the file wins over the property of its name, as in Apache's server
- * @throws ConfigError one line naming what is missing, wrong or not supported
+ * @param defines The -D properties. As in Apache's server, a key in the file overrides the property of the same name.
+ * @throws ConfigError if a setting is missing, invalid or unsupported.
  */
 export function parseZooCfg(
   text: string,
@@ -125,7 +125,7 @@ export function parseZooCfg(
   return { ...cfg, properties };
 }
 
-/** The keys that zoo.cfg has a place for; all others become properties. */
+/** Returns the keys that zoo.cfg defines itself. All other keys in the file become system properties. */
 export function zooCfgKeys(): readonly string[] {
   const reader = new Reader(new Map([['dataDir', '/']]));
   readKeys(reader);
@@ -154,7 +154,7 @@ function readKeys(reader: Reader): Omit<ZooCfg, 'properties'> {
     secureClientPort: securePortText === null ? -1 : parseWhole('secureClientPort', securePortText, PORT),
     secureClientPortAddress: reader.string('secureClientPortAddress'),
     clientPortListenBacklog: reader.whole('clientPortListenBacklog'),
-    // Below 0 Apache's server takes for 0: no limit, and off.
+    // Like Apache's server, treat negative values as 0, which means no connection limit and no purging.
     maxClientCnxns: Math.max(0, reader.whole('maxClientCnxns')),
     minSessionTimeoutMs,
     maxSessionTimeoutMs,
@@ -181,7 +181,7 @@ function checkPorts(
   if (clientPort < 0 && secureClientPort < 0 && !portElsewhere) throw new ConfigError('clientPort is not set');
 }
 
-/** -1 stands for the default. */
+/** Returns the fallback if the value is -1, which selects the default. */
 function optional(value: number, fallback: number): number {
   return value === -1 ? fallback : value;
 }

@@ -1,6 +1,6 @@
 /**
- * Compressed snapshots (SnapStream): the name's ending says how. Checksums are over the plain bytes. In and out:
- * streams of chunks, of which only a few are held at a time.
+ * Compresses and decompresses snapshots as streams, so only a few chunks are in memory at a time (SnapStream). The file
+ * extension selects the codec. Checksums cover the uncompressed bytes.
  */
 
 import { InvariantError } from '../../core/base/invariant.ts';
@@ -11,10 +11,10 @@ import { snappyStream, snappyUnstream } from './snappy-stream.ts';
 import { StorageError } from './storage-error.ts';
 import type { Chunks, StreamCodec } from './stream-codec.ts';
 
-/** snapshot.compression.method; none is the default. */
+/** The value of snapshot.compression.method. The default is `none`. */
 export type Compression = 'none' | 'gz' | 'snappy';
 
-/** Knows every kind that Apache's server writes; gzip is the host's. */
+/** Supports every snapshot compression that Apache's server writes. The host provides the gzip codec. */
 export class SnapshotCodecs {
   readonly #byEnding: ReadonlyMap<string, StreamCodec>;
 
@@ -25,20 +25,20 @@ export class SnapshotCodecs {
     ]);
   }
 
-  /** What the name of a compressed snapshot ends with. */
+  /** Returns the file extension including its dot, or an empty string if there is no compression. */
   ending(compression: Compression): string {
     return compression === 'none' ? '' : `.${compression}`;
   }
 
-  /** The packed form of plain chunks. */
   pack(compression: Compression, chunks: Chunks): Chunks {
     return this.#byEnding.get(compression)?.pack(chunks) ?? chunks;
   }
 
   /**
-   * The plain form of a file's chunks. Its reader gets a WireError when the packed form is damaged.
+   * Decompresses a snapshot according to its file extension. The returned stream throws WireError if the data is
+   * corrupt.
    *
-   * @throws StorageError SnapshotUnsupported when the name ends in something unknown
+   * @throws StorageError (SnapshotUnsupported) if the extension is unknown.
    */
   unpack(name: string, chunks: Chunks): Chunks {
     const ending = compressionOf(name);

@@ -1,4 +1,7 @@
-/** Names in a data directory: `log.<zxid>` and `snapshot.<zxid>`, in hex (Apache's persistence/Util). */
+/**
+ * The file names in a data directory: `log.<zxid>` and `snapshot.<zxid>`, with the zxid in hex (Apache's
+ * persistence.Util).
+ */
 
 import { formatId } from '../../core/model/zxid.ts';
 
@@ -7,7 +10,10 @@ const SNAPSHOT = 'snapshot';
 
 export interface NamedFile {
   readonly name: string;
-  /** Of a log: its first transaction. Of a snapshot: the last one that is certainly in. */
+  /**
+   * For a log, this is its first transaction. For a snapshot, it is the last transaction that is guaranteed to be
+   * included.
+   */
   readonly zxid: bigint;
 }
 
@@ -15,22 +21,22 @@ export function logName(firstZxid: bigint): string {
   return `${LOG}.${formatId(firstZxid).slice(2)}`;
 }
 
-/** @param ending of a compressed one, with its dot */
+/** @param extension The extension of a compressed snapshot, including the dot. */
 export function snapshotName(zxid: bigint, ending = ''): string {
   return `${SNAPSHOT}.${formatId(zxid).slice(2)}${ending}`;
 }
 
-/** The logs among the names, oldest first. */
+/** Returns the transaction logs among the file names, oldest first. */
 export function logsOf(names: readonly string[]): NamedFile[] {
   return filesOf(names, LOG);
 }
 
-/** The snapshots among the names, compressed ones too, oldest first. */
+/** Returns the snapshots among the file names, including compressed ones, oldest first. */
 export function snapshotsOf(names: readonly string[]): NamedFile[] {
   return filesOf(names, SNAPSHOT);
 }
 
-/** `gz` or `snappy` for a compressed snapshot, else null (SnapStream.getStreamMode). */
+/** Returns `gz` or `snappy` for a compressed snapshot, and null otherwise (SnapStream.getStreamMode). */
 export function compressionOf(name: string): string | null {
   const extension = name.split('.')[2];
   return extension === undefined || extension === '' ? null : extension;
@@ -40,7 +46,7 @@ function filesOf(names: readonly string[], prefix: string): NamedFile[] {
   const files: NamedFile[] = [];
   for (const name of names) {
     const [kind, hex] = name.split('.');
-    // Java reads a signed number: nothing from 2^63 on, and no sign here.
+    // Java parses the zxid as a signed long, so values from 2^63 upward are invalid. A sign is not accepted here.
     if (kind !== prefix || hex === undefined || !/^[0-9a-f]{1,16}$/i.test(hex)) continue;
     const zxid = BigInt(`0x${hex}`);
     if (zxid < 1n << 63n) files.push({ name, zxid });
@@ -49,10 +55,10 @@ function filesOf(names: readonly string[], prefix: string): NamedFile[] {
 }
 
 /**
- * The logs that may hold transactions after a zxid: from the last one that begins at or before it
+ * Returns the logs that may contain transactions after the zxid, starting with the last log that begins at or before it
  * (FileTxnLog.getLogFiles, FileTxnIterator.init).
  *
- * @param logs oldest first
+ * @param logs The logs, oldest first.
  */
 export function logsCovering(logs: readonly NamedFile[], zxid: bigint): readonly NamedFile[] {
   const start = logs.findLastIndex((log) => log.zxid <= zxid);

@@ -1,7 +1,7 @@
 /**
- * A tree that came from the leader takes the place of everything (Learner.syncWithLeader, SNAP). Must hold: cut off at
- * any moment, the directory holds the old history or the new one, never some of both: the new tree is written aside
- * first, and whoever finds it there whole goes on with what is left to do.
+ * Replaces the local history with a snapshot from the leader (Learner.syncWithLeader, SNAP). After a crash at any
+ * point, the directory holds either the old history or the new one, never a mix. To achieve that, the snapshot is first
+ * written under a staging name, and the next startup completes the installation.
  */
 
 import { snapshotChunks } from './snapshot-writer.ts';
@@ -12,14 +12,14 @@ import type { Storage } from './storage.ts';
 
 const ASIDE = /^received-(snapshot\.([0-9a-f]{1,16}))$/;
 
-/** Writes the tree and makes it the newest history there is. The source is released. */
+/** Writes the snapshot, removes any newer history, and releases the source. */
 export async function installSnapshot(snapshots: Storage, logs: Storage, source: SnapshotSource): Promise<void> {
   const { zxid } = source;
   await snapshots.writeWhole(`received-${snapshotName(zxid)}`, snapshotChunks(source));
   await finishInstall(snapshots, logs);
 }
 
-/** What an installation that was cut off had left to do. To be called before the directory is read. */
+/** Completes an interrupted snapshot installation. Call it before reading the data directory. */
 export async function finishInstall(snapshots: Storage, logs: Storage): Promise<void> {
   for (const aside of await snapshots.list()) {
     const [, name, hex] = ASIDE.exec(aside) ?? [];

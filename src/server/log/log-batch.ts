@@ -1,9 +1,9 @@
-/** Log entries on their way to a file, one behind the other in one piece of memory that is used again. */
+/** Collects log entries in one reusable buffer until they are written to the file. */
 
 import { ENTRY_OVERHEAD_BYTES, putLogEntry } from './log-format.ts';
 
 const START_BYTES = 16 * 1024;
-/** A batch that has grown beyond this gives its memory back. */
+/** `clear` releases a buffer that has grown beyond this size. */
 const KEPT_BYTES_MAX = 512 * 1024;
 
 export class LogBatch {
@@ -12,17 +12,17 @@ export class LogBatch {
   #length = 0;
   #count = 0;
 
-  /** How many entries it has. */
+  /** The number of entries in the batch. */
   get count(): number {
     return this.#count;
   }
 
-  /** The entries: a view, good until `clear`. */
+  /** A view of the encoded entries, which is valid until `clear` is called. */
   get bytes(): Uint8Array {
     return this.#bytes.subarray(0, this.#length);
   }
 
-  /** @param txn what encodeTransaction gave, which is copied @returns the bytes that the entry takes */
+  /** Appends a copy of an encoded transaction, and returns the size of the resulting entry in bytes. */
   add(txn: Uint8Array): number {
     const entryBytes = txn.length + ENTRY_OVERHEAD_BYTES;
     this.#makeRoom(this.#length + entryBytes);

@@ -1,6 +1,6 @@
 /**
- * The bytes of a transaction log (FileTxnLog, Util.readTxnBytes): a header, then entries of a checksum, a
- * length, the transaction, and 0x42; then zeros, for room made ahead.
+ * The transaction log format (FileTxnLog, Util.readTxnBytes). A header is followed by entries, each made of a checksum,
+ * a length, the transaction and the end-of-record byte 0x42. Preallocated zeros fill the rest of the file.
  */
 
 import { adler32 } from '../../core/base/checksum.ts';
@@ -11,15 +11,15 @@ import type { Transaction } from '../txn/transaction.ts';
 import { examineTail } from './log-tail.ts';
 import { StorageError } from './storage-error.ts';
 
-/** "ZKLG" */
+/** The ASCII bytes "ZKLG". */
 const MAGIC = 0x5a4b_4c47;
 const VERSION = 2;
 export const LOG_HEADER_BYTES = 16;
-/** Checksum and length before the transaction, the mark after it. */
+/** The size of the checksum and length before each transaction, plus the end-of-record byte after it. */
 export const ENTRY_OVERHEAD_BYTES = 13;
 const ENTRY_MARK = 0x42;
 
-/** Magic, version, and database id 0. */
+/** Encodes the file header: the magic number, the format version and the database id 0. */
 export function logHeader(): Uint8Array {
   const bytes = new Uint8Array(LOG_HEADER_BYTES);
   const view = new DataView(bytes.buffer);
@@ -29,11 +29,11 @@ export function logHeader(): Uint8Array {
 }
 
 /**
- * Writes one entry.
+ * Writes one log entry at offset `at`.
  *
- * @param view of `bytes`, which has room for it from `at` on
- * @param txn what encodeTransaction gave; not empty
- * @returns where the entry ends
+ * @param view A view of `bytes`, which must have room for the entry.
+ * @param txn A non-empty encoded transaction.
+ * @returns The offset just after the entry.
  */
 export function putLogEntry(bytes: Uint8Array, view: DataView, at: number, txn: Uint8Array): number {
   view.setUint32(at, 0);
@@ -45,7 +45,7 @@ export function putLogEntry(bytes: Uint8Array, view: DataView, at: number, txn: 
   return end;
 }
 
-/** One entry by itself. */
+/** Encodes one log entry into a new array. */
 export function logEntry(txn: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(txn.length + ENTRY_OVERHEAD_BYTES);
   putLogEntry(bytes, new DataView(bytes.buffer), 0, txn);
@@ -54,33 +54,33 @@ export function logEntry(txn: Uint8Array): Uint8Array {
 
 export interface LogEntry {
   readonly txn: Transaction;
-  /** The transaction as it was logged: a view of the file's bytes. */
+  /** The encoded transaction, as a view into the file's bytes. */
   readonly bytes: Uint8Array;
-  /** Where the entry begins and ends in the file. */
+  /** The file offset at which the entry starts. `end` is the offset just after it. */
   readonly offset: number;
   readonly end: number;
 }
 
-/** A log that does not simply end. */
+/** Describes a transaction log that does not end cleanly. */
 export interface Damage {
   readonly file: string;
-  /** Where the first entry begins that cannot be read. */
+  /** The file offset of the first unreadable entry. */
   readonly offset: number;
   readonly what: string;
-  /** A write that a crash cut short, of which nobody was told that it succeeded. */
+  /** Whether this is a torn write: a crash interrupted it, so it was never acknowledged. */
   readonly torn: boolean;
-  /** Whole transactions behind the damage. */
+  /** The number of intact transactions after the corrupt entry. */
   readonly entriesAfter: number;
 }
 
-/** How a file begins: as a log does, with too few bytes to say, or as something else. */
+/** Returns whether the bytes start with a log header, or null if there are too few bytes to decide. */
 export function beginsAsLog(bytes: Uint8Array): boolean | null {
-  // A header that was cut short: Apache's server made the file, and then the lights went out.
+  // The header is incomplete if Apache's server crashed right after it created the file.
   if (bytes.length < LOG_HEADER_BYTES) return null;
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getInt32(0) === MAGIC;
 }
 
-/** @throws StorageError LogCorrupt, always */
+/** @throws StorageError (LogCorrupt) in every case. */
 export function noLog(name: string): never {
   throw corrupt({
     file: name,
@@ -91,25 +91,26 @@ export function noLog(name: string): never {
   });
 }
 
-/** Where the entries of some bytes stop. */
+/** Describes where and why the parsing of log entries stopped. */
 export interface Stop {
-  /** In the file: where the next entry begins, or the one that cannot be read. */
+  /** The file offset of the next entry, or of the unreadable entry. */
   readonly at: number;
-  /** Why; null: only the bytes given end here. */
+  /** The problem, or null if parsing only reached the end of the given bytes. */
   readonly what: string | null;
-  /** The bytes are as they were written, but say something that is not known here. */
+  /** Whether the entry passed its checksum but could not be decoded. */
   readonly unknown: boolean;
-  /** With fewer bytes than this from `at` on nothing more can be read. */
+  /** The minimum number of bytes, counted from `at`, that parsing needs in order to continue. */
   readonly need: number;
 }
 
 /**
- * The entries that lie whole in some bytes of a file. What Apache's server takes for an end of the file (a length of
- * 0, a missing mark) is a stop like any other: it may be the place where an acknowledged transaction was lost.
+ * Yields the complete entries in a section of a log. Apache's server treats a zero length or a missing end-of-record
+ * byte as the end of the file. Here they are reported as problems, because an acknowledged transaction may have been
+ * lost there.
  *
- * @param bytes a piece of the file that begins where an entry does
- * @param base where that is
- * @param fileBytes the length of the whole file
+ * @param bytes A section of the file that starts at an entry boundary.
+ * @param base The file offset of that section.
+ * @param fileBytes The size of the whole file.
  */
 export function* entriesIn(bytes: Uint8Array, base: number, fileBytes: number): Generator<LogEntry, Stop, undefined> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -136,11 +137,11 @@ export function* entriesIn(bytes: Uint8Array, base: number, fileBytes: number): 
 }
 
 /**
- * What a stop means, from the end of the file.
+ * Examines the rest of the file to decide whether parsing stopped at a clean end, a torn write or other corruption.
  *
- * @param rest the file from the beginning of a sector at or before the stop; zeros at its end may be left out
- * @param base where that is in the file
- * @returns null for a clean end
+ * @param rest The file's bytes from a sector boundary at or before the stop. Trailing zeros may be omitted.
+ * @param base The file offset of `rest`.
+ * @returns The corruption, or null for a clean end.
  */
 export function damageAt(file: string, { at, what, unknown }: Stop, rest: Uint8Array, base: number): Damage | null {
   const found = { file, offset: at, what: what ?? 'an entry is cut short' };
@@ -150,10 +151,10 @@ export function damageAt(file: string, { at, what, unknown }: Stop, rest: Uint8A
 }
 
 /**
- * The entries of a file that is in memory, up to its end or to the first that cannot be read; the damage, or null for a
- * clean end, is the generator's result. For a file on a disk there is readLogFile.
+ * Yields the entries of an in-memory log until its end or the first unreadable entry. The generator returns the
+ * corruption, or null for a clean end. Use `readLogFile` for a file on disk.
  *
- * @throws StorageError LogCorrupt when the file is no log at all
+ * @throws StorageError (LogCorrupt) if the bytes are not a transaction log.
  */
 export function* readLog(name: string, bytes: Uint8Array): Generator<LogEntry, Damage | null, undefined> {
   if (beginsAsLog(bytes) !== true)
@@ -162,7 +163,7 @@ export function* readLog(name: string, bytes: Uint8Array): Generator<LogEntry, D
   return damageAt(name, stop, bytes, 0);
 }
 
-/** @returns what is wrong, when it cannot be decoded */
+/** @returns The transaction, or an error message if it cannot be decoded. */
 function decodeEntry(bytes: Uint8Array): Transaction | string {
   try {
     return decodeTransaction(bytes);
@@ -172,7 +173,7 @@ function decodeEntry(bytes: Uint8Array): Transaction | string {
   }
 }
 
-/** What people read about a log that something happened to. */
+/** Creates the error for a corrupt log, including advice on how to recover. */
 export function corrupt({ file, offset, what, entriesAfter }: Damage): StorageError {
   const lost = entriesAfter === 0 ? 'what comes after it' : `${entriesAfter} transactions that come after it`;
   return new StorageError(
@@ -185,7 +186,7 @@ export function corrupt({ file, offset, what, entriesAfter }: Damage): StorageEr
   );
 }
 
-/** For messages: the transaction after which something is missing. */
+/** Creates the error for missing transactions between the zxids `before` and `after`. */
 export function gap(name: string, before: bigint, after: bigint): StorageError {
   return new StorageError(
     'LogGap',
@@ -196,7 +197,10 @@ export function gap(name: string, before: bigint, after: bigint): StorageError {
   );
 }
 
-/** Every zxid is logged, so within an epoch there are no holes, and an epoch begins with 1. */
+/**
+ * Returns whether `after` can directly follow `before` in the log. Every zxid is logged, so an epoch has no gaps, and
+ * its counter starts at 1.
+ */
 export function follows(before: bigint, after: bigint): boolean {
   return epochOf(before) === epochOf(after) ? after === before + 1n : counterOf(after) === 1;
 }

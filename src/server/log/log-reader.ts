@@ -1,6 +1,6 @@
 /**
- * A log read from its disk, a piece at a time: however large it is, only a piece, or an entry that is larger, is in
- * memory. In: a storage and a name. Out: entries, and how the file ends.
+ * Streams the entries of a transaction log from storage. Only one chunk, or one entry if that is larger, is in memory
+ * at a time.
  */
 
 import { concatBytes } from '../../core/base/bytes.ts';
@@ -18,15 +18,15 @@ import { isAllZero, SECTOR_BYTES } from './log-tail.ts';
 import type { Storage } from './storage.ts';
 import { chunksOf, reading } from './storage-access.ts';
 
-/** More than this behind a place that cannot be read is no unfinished batch, and is not looked at. */
+/** More data than this after an unreadable entry cannot be an unfinished batch, so it is not examined. */
 const REST_BYTES_MAX = 1024 * 1024 * 1024;
 
 /**
- * Reads one file.
+ * Reads one transaction log.
  *
- * @param take is given each entry, in order; what it throws ends the reading
- * @returns what is wrong with the end of the file; null for a clean end
- * @throws StorageError LogCorrupt when the file is no log at all, ReadFailed when the disk refuses
+ * @param onEntry Called for each entry in order. An exception from it stops the reading.
+ * @returns The corruption at the end of the file, or null for a clean end.
+ * @throws StorageError with the code LogCorrupt if the file is not a log, or ReadFailed on an I/O error.
  */
 export async function readLogFile(
   storage: Pick<Storage, 'size' | 'stream'>,
@@ -44,7 +44,7 @@ export async function readLogFile(
   return damageAt(name, stop, rest, from);
 }
 
-/** @returns null when the file does not begin as a log */
+/** @returns Where parsing stopped, or null if the file has no valid log header. */
 async function readEntries(
   storage: Pick<Storage, 'size' | 'stream'>,
   name: string,
@@ -81,7 +81,9 @@ async function readEntries(
 const NOTHING = new Uint8Array(0);
 const TOO_MUCH = new Uint8Array(0);
 
-/** A file's bytes from an offset on, without the pieces of zeros that it ends with; NOTHING when all are zeros. */
+/**
+ * Reads the file from the given offset, omitting trailing chunks of zeros. Returns ALL_ZEROS if there is no other data.
+ */
 async function restOf(storage: Pick<Storage, 'size' | 'stream'>, name: string, from: number): Promise<Uint8Array> {
   const parts: Uint8Array[] = [];
   let zeros = 0;
@@ -98,7 +100,7 @@ async function restOf(storage: Pick<Storage, 'size' | 'stream'>, name: string, f
     zeros = 0;
   }
   if (parts.length === 0) return NOTHING;
-  // An entry that begins in the last piece may reach beyond it.
+  // Keep some zeros, because an entry that starts in the last non-zero chunk may extend beyond it.
   if (zeros > 0) parts.push(new Uint8Array(Math.min(zeros, SECTOR_BYTES)));
   return concatBytes(parts);
 }

@@ -1,6 +1,6 @@
 /**
- * Removes old snapshots and the logs that no kept snapshot needs (Apache's PurgeTxnLog). Must hold: every snapshot
- * kept can still be brought forward to the end.
+ * Removes old snapshots and the logs that no retained snapshot needs (Apache's PurgeTxnLog). The latest state must
+ * remain recoverable from every retained snapshot.
  */
 
 import { UsageError } from '../../core/model/errors.ts';
@@ -8,17 +8,17 @@ import type { Storage } from './storage.ts';
 import { compressionOf, logsCovering, logsOf, snapshotsOf, type NamedFile } from './file-names.ts';
 import { endsAsSnapshot, SNAPSHOT_BYTES_MIN } from './snapshot-format.ts';
 
-/** Fewer are never kept (autopurge.snapRetainCount). */
+/** The minimum value of autopurge.snapRetainCount. */
 export const SNAPSHOTS_KEPT_MIN = 3;
 
 /**
- * Keeps the newest snapshots that were written to their end, everything newer than the oldest of them, and the log
- * that covers it.
+ * Keeps the newest complete snapshots, all files newer than the oldest of them, and the log that covers that snapshot.
+ * Removes the rest.
  *
- * @param keep how many, at least 3
- * @param logs where the logs are, when not beside the snapshots
- * @returns the names of the files removed
- * @throws UsageError for fewer than 3
+ * @param retainCount The number of complete snapshots to keep.
+ * @param logs The log storage, if it differs from the snapshot storage.
+ * @returns The names of the removed files.
+ * @throws UsageError if `retainCount` is less than 3.
  */
 export async function purge(storage: Storage, keep: number, logs: Storage = storage): Promise<readonly string[]> {
   if (!Number.isInteger(keep) || keep < SNAPSHOTS_KEPT_MIN) {

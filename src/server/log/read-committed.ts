@@ -1,4 +1,7 @@
-/** Transactions of the logs on disk, for a learner that lacks more than the leader has in memory (FileTxnSnapLog.readTxnLog). */
+/**
+ * Reads transactions from the logs on disk, for a learner that is behind the leader's in-memory log
+ * (FileTxnSnapLog.readTxnLog).
+ */
 
 import type { Transaction } from '../txn/transaction.ts';
 import { logsCovering, logsOf } from './file-names.ts';
@@ -6,8 +9,8 @@ import { readLogFile } from './log-reader.ts';
 import type { Storage } from './storage.ts';
 
 /**
- * The log from the newest transaction at or before `from` on, oldest first; empty when it does not reach back so far,
- * or when it would be more than `bytesMax` bytes: then a snapshot is cheaper.
+ * Returns the logged transactions in order, starting with the newest one at or before `from`. The result is empty if
+ * the logs do not go back that far, or if it would exceed `maxBytes`, in which case a snapshot is cheaper.
  */
 export async function readTransactions(logs: Storage, from: bigint, bytesMax: number): Promise<readonly Transaction[]> {
   let found: Transaction[] = [];

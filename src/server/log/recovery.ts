@@ -1,7 +1,7 @@
 /**
- * Brings a state back from its data directory: the newest snapshot that is sound, and every transaction logged after
- * it (FileTxnSnapLog.restore, FileSnap.deserialize). In: files. Out: the state, or an error that says what is missing;
- * never a state with something silently left out.
+ * Recovers the server state from its data directory: the newest valid snapshot, plus every transaction logged after it
+ * (FileTxnSnapLog.restore, FileSnap.deserialize). If data is missing, recovery fails with an error instead of returning
+ * an incomplete state.
  */
 
 import { silentLogger, type Logger } from '../../core/base/logger.ts';
@@ -19,50 +19,52 @@ import { chunksOf, reading, repairing } from './storage-access.ts';
 import { StorageError } from './storage-error.ts';
 
 export interface RecoverOptions<T extends SnapshotTarget> {
-  /** An empty state (such as `() => new Database(...)`); asked for again when a snapshot proves broken halfway. */
+  /** Creates an empty state. It is called again if a snapshot turns out to be corrupt while it is being loaded. */
   readonly newTarget: () => T;
-  /** For compressed snapshots. */
+  /** The codecs for reading compressed snapshots. */
   readonly codecs: SnapshotCodecs;
-  /** Where the logs are, when not beside the snapshots (dataLogDir). */
+  /** The log storage, if it differs from the snapshot storage (dataLogDir). */
   readonly logs?: Storage;
-  /** snapshot.trust.empty: start from the logs alone when there is no snapshot. */
+  /** Whether to recover from the logs alone if there is no snapshot (snapshot.trust.empty). */
   readonly trustEmpty?: boolean;
   readonly logger?: Logger;
-  /** A monotonic clock in ms; absent: it is not told how long it took. */
+  /** Returns the monotonic time in milliseconds. Without it, the reported durations are 0. */
   readonly nowMs?: () => number;
 }
 
 export interface Recovered<T> {
   readonly target: T;
-  /** The last transaction; 0 for an empty directory. */
+  /** The zxid of the last transaction, or 0 for an empty directory. */
   readonly zxid: bigint;
-  /** The snapshot that was read; null when there was none. */
+  /** The name of the snapshot that was loaded, or null if there was none. */
   readonly snapshot: string | null;
   readonly txnsReplayed: number;
-  /** How long it took to find and read the snapshot, and then the logs, in ms. */
+  /** The time spent finding and loading the snapshot. `replayMs` is the time spent on the logs. */
   readonly snapshotMs: number;
   readonly replayMs: number;
-  /** Neither snapshot nor log was there: a fresh server, which must write a snapshot before it serves. */
+  /** Whether the directory had no snapshot and no log. Such a server must write a snapshot before it serves clients. */
   readonly fresh: boolean;
 }
 
-/** Older snapshots than this many are not tried (FileSnap.deserialize). */
+/** Recovery tries at most this many snapshots, newest first (FileSnap.deserialize). */
 const SNAPSHOTS_TRIED_MAX = 100;
 
 interface Base<T> {
   readonly target: T;
   readonly zxid: bigint;
   readonly snapshot: string | null;
-  /** The newest snapshot, when it could not be used: what its name says has happened. */
+  /** The newest snapshot, if it was unusable. Its name proves that the transactions up to its zxid exist. */
   readonly newer: NamedFile | null;
 }
 
 /**
- * Reads the newest sound snapshot and replays every later transaction. What it gives is durable: a process that was
- * killed leaves transactions that only the system's memory holds. A log without a whole transaction in it is removed:
- * the next one may need its name, and Apache's server does not start on one without a header.
+ * Loads the newest valid snapshot and replays all later transactions. The recovered log is synced to disk, because a
+ * killed process may have left transactions only in the page cache.
  *
- * @throws StorageError when snapshots or logs are damaged, missing, or do not fit together
+ * A log without any complete transaction is removed. The next log may need its name, and Apache's server cannot start
+ * if a log has no header.
+ *
+ * @throws StorageError if snapshots or logs are corrupt, missing or inconsistent.
  */
 export async function recover<T extends SnapshotTarget>(
   storage: Storage,
@@ -117,7 +119,9 @@ export async function recover<T extends SnapshotTarget>(
   };
 }
 
-/** Files in the wrong directory would be passed over (FileTxnSnapLog.checkLogDir, checkSnapDir). */
+/**
+ * Rejects files in the wrong directory, which would otherwise be ignored (FileTxnSnapLog.checkLogDir, checkSnapDir).
+ */
 function checkPlaces(names: readonly string[], logNames: readonly string[]): void {
   const [log] = logsOf(names);
   const [snapshot] = snapshotsOf(logNames);
@@ -138,8 +142,8 @@ function checkPlaces(names: readonly string[], logNames: readonly string[]): voi
 }
 
 /**
- * Takes the torn end off a log, so that the next start, of this server or of Apache's, does not meet it again. Whole
- * transactions in it, which nobody was told of either, are kept in a file of their own.
+ * Truncates a torn write, so that neither this server nor Apache's encounters it at the next start. If the removed part
+ * contains complete, unacknowledged transactions, it is saved to a separate file.
  */
 async function cutOff(storage: Storage, damage: Damage, logger: Logger): Promise<void> {
   const { file, offset, what, entriesAfter } = damage;
@@ -155,7 +159,10 @@ async function cutOff(storage: Storage, damage: Damage, logger: Logger): Promise
   await repairing(file, storage.truncate(file, offset));
 }
 
-/** @param snapshots newest first @returns null for a directory with nothing in it */
+/**
+ * @param snapshots The snapshots, newest first.
+ * @returns The loaded state, or null if the directory holds no data.
+ */
 async function readNewest<T extends SnapshotTarget>(
   storage: Storage,
   snapshots: readonly NamedFile[],
@@ -176,7 +183,7 @@ async function readNewest<T extends SnapshotTarget>(
       complaints.push(error);
     }
   }
-  // A first start that was cut short leaves an unfinished snapshot of nothing, and no log.
+  // An interrupted first start leaves an incomplete snapshot with zxid 0 and no log.
   const firstStart = logs.length === 0 && snapshots.every(({ zxid }) => zxid === 0n);
   const [complaint] = complaints;
   if (complaint !== undefined && !(firstStart && complaint.code === 'SnapshotCorrupt'))
@@ -187,7 +194,7 @@ async function readNewest<T extends SnapshotTarget>(
   return { target: options.newTarget(), zxid: 0n, snapshot: null, newer: null };
 }
 
-/** The cheap check first: a snapshot that was not written to its end is not worth reading. */
+/** Checks the end marker first, which is much cheaper than reading an incomplete snapshot. */
 async function checkEnd(storage: Storage, name: string): Promise<void> {
   if (compressionOf(name) !== null) return;
   if (!endsAsSnapshot(await reading(name, storage.readTail(name, SNAPSHOT_BYTES_MIN)))) {
@@ -206,7 +213,10 @@ function unusable(first: StorageError, count: number): StorageError {
   );
 }
 
-/** A snapshot holds what was in the log before, so the log must reach it (Apache's server starts with less). */
+/**
+ * Creates the error for logs that end before the zxid of an unusable snapshot. Apache's server would start without the
+ * missing transactions.
+ */
 function behind({ name, zxid }: NamedFile, end: bigint): StorageError {
   return new StorageError(
     'LogGap',

@@ -1,4 +1,4 @@
-/** Hands the transactions of one log after another to a state: each once, in order, and none left out. */
+/** Applies the transactions of consecutive logs to a state. Each is applied exactly once, in order and without gaps. */
 
 import { formatId } from '../../core/model/zxid.ts';
 import type { SnapshotTarget } from '../txn/snapshot-content.ts';
@@ -8,19 +8,22 @@ import { StorageError } from './storage-error.ts';
 
 export class Replay {
   readonly #target: SnapshotTarget;
-  /** The last transaction that the state has. */
+  /** The zxid of the last transaction in the state. */
   zxid: bigint;
-  /** Transactions handed on. */
+  /** The number of transactions that have been replayed. */
   count = 0;
-  /** Logs without a whole transaction. */
+  /** The names of the logs that contain no complete transaction. */
   readonly hollow: string[] = [];
-  /** The newest log with a whole transaction, where its last batch may begin, and where its last entry ends. */
+  /**
+   * The newest log that has a complete transaction. `doubtful` is the earliest offset at which its last batch may
+   * start, and `end` is the offset after its last entry.
+   */
   lastWhole: { readonly name: string; readonly doubtful: number; readonly end: number } | null = null;
-  /** Whether something must come right after `zxid`: not when there was no snapshot to begin from. */
+  /** Whether the next transaction must directly follow `zxid`. It is false at first if there was no snapshot. */
   #anchored: boolean;
-  /** Of a log before: whatever was lost there, the next one must go on as if nothing was. */
+  /** Corruption found in an earlier log. It is harmless only if the next log continues without a gap. */
   #damage: Damage | null = null;
-  /** Of the file being read: where its last entries begin, and where the last of them ends. */
+  /** The start offsets of the most recent entries in the current file. `#end` is the offset after the last one. */
   #begins: number[] = [];
   #end = 0;
 
@@ -30,7 +33,11 @@ export class Replay {
     this.#anchored = anchored;
   }
 
-  /** Takes the next entry of a file; files come in the order of their names. @throws StorageError */
+  /**
+   * Replays the next entry. Files must be passed in zxid order.
+   *
+   * @throws StorageError if transactions are missing before this entry.
+   */
   entry(name: string, { txn, offset, end }: LogEntry): void {
     this.#end = end;
     this.#begins.push(offset);
@@ -38,19 +45,19 @@ export class Replay {
     this.#take(name, txn);
   }
 
-  /** A file was read to its end, or to where it is damaged. */
+  /** Records that a file has been read to its end or to its first unreadable entry. */
   ended(name: string, damage: Damage | null): void {
     const doubtful = this.#begins.at(-BATCH_TXNS_MAX) ?? this.#begins[0];
     if (doubtful !== undefined) this.lastWhole = { name, doubtful, end: this.#end };
     else if (damage === null || damage.torn) this.hollow.push(name);
-    // The newest damage is what counts: a log that goes on where another broke off has shown that nothing is missing.
+    // Only the latest corruption matters. If a log continued where a corrupt one ended, nothing was lost there.
     if (damage !== null) this.#damage = damage;
     this.#begins = [];
   }
 
   #take(name: string, txn: Parameters<SnapshotTarget['replay']>[0]): void {
     const { zxid } = txn.header;
-    // The snapshot has it, or a file before had it.
+    // Skip transactions that the snapshot or an earlier log already contained.
     if (zxid <= this.zxid) return;
     if (this.#anchored && !follows(this.zxid, zxid))
       throw this.#damage === null ? gap(name, this.zxid, zxid) : corrupt(this.#damage);
@@ -62,11 +69,11 @@ export class Replay {
   }
 
   /**
-   * After the last file.
+   * Validates the result after the last file.
    *
-   * @param snapshot the name of the one that the state began with
-   * @returns a torn end that may be cut off
-   * @throws StorageError when what the logs end with is no torn write, or the snapshot needs more than they have
+   * @param snapshot The name of the snapshot that the state was loaded from.
+   * @returns A torn write that may be truncated, or null.
+   * @throws StorageError if the logs end in other corruption, or end before the transactions that the snapshot needs.
    */
   finish(snapshot: string | null): Damage | null {
     if (this.#damage !== null && !this.#damage.torn) throw corrupt(this.#damage);

@@ -1,24 +1,27 @@
 /**
- * The stream format of snappy-java (SnappyOutputStream), in which Apache's server writes `snapshot.<zxid>.snappy`: a
- * magic, two version numbers, then blocks after their lengths. It is not the framing format of google/snappy.
+ * Implements the stream format of snappy-java (SnappyOutputStream), which Apache's server uses for
+ * `snapshot.<zxid>.snappy`. A magic number and two version numbers are followed by length-prefixed blocks. This is not
+ * the framing format of google/snappy.
  */
 
 import { concatBytes, NO_BYTES } from '../../core/base/bytes.ts';
 import { snappyPack, snappyUnpack, SnappyError } from '../../core/base/snappy.ts';
 import type { Chunks } from './stream-codec.ts';
 
-/** 0x82 "SNAPPY" 0, version 1, readable by version 1. */
+/** The magic bytes (0x82, "SNAPPY", 0), the format version 1, and the minimum compatible version 1. */
 const HEADER = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0, 0, 0, 0, 1, 0, 0, 0, 1);
-/** A header where a length was due: another stream begins, which readers must take. */
+/**
+ * The first four header bytes, read as a block length. This value marks a concatenated stream, which readers must
+ * accept.
+ */
 const HEADER_AS_LENGTH = new DataView(HEADER.buffer).getInt32(0);
 const MAGIC_BYTES = 8;
-/** As snappy-java cuts it. */
+/** The default block size of snappy-java. */
 const BLOCK_BYTES = 32 * 1024;
-/** The largest block that snappy-java can be told to write. */
+/** The largest block size that snappy-java can be configured to write. */
 const BLOCK_BYTES_MAX = 512 * 1024 * 1024;
 const LENGTH_BYTES = 4;
 
-/** Plain chunks to the bytes of such a stream. */
 export async function* snappyStream(chunks: Chunks): AsyncIterableIterator<Uint8Array> {
   yield HEADER;
   let held: Uint8Array = NO_BYTES;
@@ -39,7 +42,7 @@ function frame(plain: Uint8Array): Uint8Array {
   return out;
 }
 
-/** The bytes of such a stream to plain chunks. @throws SnappyError when it is damaged or cut short */
+/** @throws SnappyError if the stream is corrupt or truncated. */
 export async function* snappyUnstream(chunks: Chunks): AsyncIterableIterator<Uint8Array> {
   let held: Uint8Array = NO_BYTES;
   let begun = false;

@@ -1,6 +1,6 @@
 /**
- * A snapshot's plain bytes as they come in, value by value: only what is not read yet is held. Keeps the checksum of
- * everything that was read.
+ * Decodes values incrementally from the uncompressed bytes of a snapshot. It buffers only unread bytes, and maintains
+ * the checksum of all bytes that have been read.
  */
 
 import { adler32 } from '../../core/base/checksum.ts';
@@ -9,22 +9,22 @@ import { WireError } from '../../core/model/errors.ts';
 import { JuteReader, TruncatedError } from '../../core/wire/jute/jute-reader.ts';
 import type { Chunks } from './stream-codec.ts';
 
-/** The value is not all there yet: ask again after `more`. */
+/** Signals that the buffer does not hold the whole value yet. Call `fill` and try again. */
 export const MORE = Symbol('more');
 
-/** No single value of a snapshot is larger, however large jute.maxbuffer was. */
+/** No single value in a snapshot is larger than this, regardless of jute.maxbuffer. */
 const VALUE_BYTES_MAX = 512 * 1024 * 1024;
 
 export class SnapshotFeed {
   readonly #chunks: AsyncIterator<Uint8Array> | Iterator<Uint8Array>;
   #window: Uint8Array = NO_BYTES;
   #reader = new JuteReader(NO_BYTES);
-  /** Bytes before the window. */
+  /** The number of stream bytes that precede the buffered window. */
   #passed = 0;
-  /** How far into the window the checksum goes. */
+  /** The offset in the window up to which the checksum has been computed. */
   #summed = 0;
   #adler = 1;
-  /** How many more bytes the value that was tried last needs at the least. */
+  /** The minimum number of additional bytes that the last failed read needs. */
   #missing = 1;
   #ended = false;
 
@@ -32,17 +32,17 @@ export class SnapshotFeed {
     this.#chunks = Symbol.asyncIterator in chunks ? chunks[Symbol.asyncIterator]() : chunks[Symbol.iterator]();
   }
 
-  /** Where the next value begins, in plain bytes. */
+  /** The offset of the next value in the uncompressed stream. */
   get offset(): number {
     return this.#passed + this.#reader.offset;
   }
 
-  /** Bytes that are here and not read. */
+  /** The number of buffered bytes that have not been read yet. */
   get remaining(): number {
     return this.#reader.remaining;
   }
 
-  /** The checksum of everything read. */
+  /** The Adler-32 checksum of all bytes that have been read. */
   get adler(): number {
     this.#adler = adler32(this.#window.subarray(this.#summed, this.#reader.offset), this.#adler);
     this.#summed = this.#reader.offset;
@@ -50,9 +50,9 @@ export class SnapshotFeed {
   }
 
   /**
-   * Reads a value when it is all there. Views of bytes that it has are valid until `more`.
+   * Reads a value if it is completely buffered. Byte views in the result are valid until the next `fill`.
    *
-   * @throws WireError when the value is wrong, or the stream ended within it
+   * @throws WireError if the value is malformed or the stream ends inside it.
    */
   take<T>(read: (reader: JuteReader) => T): T | typeof MORE {
     const start = this.#reader.offset;
@@ -66,7 +66,11 @@ export class SnapshotFeed {
     }
   }
 
-  /** Reads a value, however long it takes to come. @throws WireError as `take`, and what the stream throws */
+  /**
+   * Reads a value, waiting for more data as necessary.
+   *
+   * @throws WireError as for `tryRead`. Errors from the stream are passed on.
+   */
   async next<T>(read: (reader: JuteReader) => T): Promise<T> {
     for (;;) {
       const value = this.take(read);
@@ -76,10 +80,10 @@ export class SnapshotFeed {
   }
 
   /**
-   * Waits for what the value that was tried last needs, and for nothing beyond it: behind the end of a tree a
-   * connection may be silent for as long as it likes.
+   * Waits for the bytes that the last failed read needs, and for no more. After the end of a snapshot, the leader's
+   * connection may stay silent indefinitely.
    *
-   * @throws WireError when a value would be larger than any can be
+   * @throws WireError if the value would exceed MAX_VALUE_BYTES.
    */
   async more(): Promise<void> {
     void this.adler;
@@ -93,12 +97,15 @@ export class SnapshotFeed {
     this.#reader = new JuteReader(this.#window);
   }
 
-  /** Gives the source back, read to its end or not. */
+  /** Releases the source stream, even if it has not been read to the end. */
   async close(): Promise<void> {
     await this.#chunks.return?.();
   }
 
-  /** So many bytes at one go that a large value is not copied again for every chunk; fewer only at the stream's end. */
+  /**
+   * Collects at least `bytes` bytes, or fewer at the end of the stream, so that a large value is not copied again for
+   * every chunk.
+   */
   async #atLeast(bytes: number): Promise<readonly Uint8Array[]> {
     const chunks: Uint8Array[] = [];
     for (let have = 0; have < bytes && !this.#ended;) {

@@ -1,23 +1,27 @@
-/** Constants of snapshot files that writer and reader share (FileSnap, SnapStream). */
+/** Constants of the snapshot file format, shared by the writer and the reader (FileSnap, SnapStream). */
 
-/** "ZKSN" */
+/** The ASCII bytes "ZKSN". */
 export const SNAPSHOT_MAGIC = 0x5a4b_534e;
 export const SNAPSHOT_VERSION = 2;
 export const SNAPSHOT_DBID = -1n;
-/** The path that ends the nodes, and every seal. */
+/** The path that marks the end of the znode list and the end of every checksum seal. */
 export const END_PATH = '/';
-/** long Adler-32, ustring "/" */
+/** The size of a seal, which consists of an Adler-32 checksum (long) and the string "/". */
 export const SEAL_BYTES = 13;
-/** long zxid, int version, long digest */
+/** The size of the digest section: a zxid (long), the digest version (int) and the digest (long). */
 export const DIGEST_BYTES = 20;
-/** long zxid */
+/** The size of the last processed zxid, which is a long. */
 export const LAST_ZXID_BYTES = 8;
-/** How a snapshot that was written to its end ends: the "/" of the last seal. */
+/** A complete snapshot ends with these bytes, which encode the "/" of its last seal. */
 const LAST_BYTES: readonly number[] = [0, 0, 0, 1, 0x2f];
-/** The fewest bytes of a file that Apache looks at (SnapStream.isValidCheckedStream). */
+/** Apache's server treats a shorter snapshot file as invalid (SnapStream.isValidCheckedStream). */
 export const SNAPSHOT_BYTES_MIN = 10;
 
-/** Whether a file with this tail was written to its end. @param tail at least its last 10 bytes */
+/**
+ * Returns whether a snapshot was written completely.
+ *
+ * @param tail At least the last 10 bytes of the file.
+ */
 export function endsAsSnapshot(tail: Uint8Array): boolean {
   if (tail.length < SNAPSHOT_BYTES_MIN) return false;
   return LAST_BYTES.every((byte, i) => tail[tail.length - LAST_BYTES.length + i] === byte);

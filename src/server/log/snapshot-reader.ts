@@ -1,7 +1,7 @@
 /**
- * The plain bytes of a snapshot file, taken apart as they come (FileSnap.deserialize, SerializeUtils,
- * DataTree.deserialize). In: a stream and an empty state. Out: the state filled, or an error that says where the file
- * is wrong. The seals come at the end, so a state that was filled from a broken file must be thrown away.
+ * Parses a snapshot from a stream of uncompressed bytes into an empty state (FileSnap.deserialize, SerializeUtils,
+ * DataTree.deserialize). The checksums come at the end of the file, so the caller must discard the state if parsing
+ * fails.
  */
 
 import { NO_BYTES } from '../../core/base/bytes.ts';
@@ -22,7 +22,7 @@ import { MORE, SnapshotFeed } from './snapshot-feed.ts';
 import { StorageError } from './storage-error.ts';
 
 const SLASH = 0x2f;
-/** The most that can follow the first seal. */
+/** The maximum number of bytes that can follow the first seal. */
 const TAIL_BYTES_MAX = DIGEST_BYTES + LAST_ZXID_BYTES + 2 * SEAL_BYTES;
 
 type SnapshotContent = Pick<SnapshotTarget, 'addSession' | 'addAcl' | 'addNode'>;
@@ -30,11 +30,11 @@ type SnapshotContent = Pick<SnapshotTarget, 'addSession' | 'addAcl' | 'addNode'>
 const aclList = vector(AclRecord);
 
 /**
- * Fills the target from a file's plain bytes.
+ * Loads a snapshot file into the target.
  *
- * @param name for messages
- * @param zxid what the file's name says
- * @throws StorageError SnapshotCorrupt, and what the chunks throw if it is no WireError
+ * @param name The file name, for error messages.
+ * @param zxid The zxid in the file name.
+ * @throws StorageError (SnapshotCorrupt) if the data is invalid. Other errors from the stream are passed on.
  */
 export async function readSnapshot(name: string, zxid: bigint, chunks: Chunks, target: SnapshotTarget): Promise<void> {
   const feed = new SnapshotFeed(chunks);
@@ -59,11 +59,11 @@ export async function readSnapshot(name: string, zxid: bigint, chunks: Chunks, t
 }
 
 /**
- * Fills the target from the plain bytes of a snapshot that has no name and no log behind it (the `restore` command of
- * the AdminServer; ZKDatabase.deserializeSnapshot).
+ * Loads a snapshot that has no file name and no accompanying log, as the AdminServer's `restore` command receives it
+ * (ZKDatabase.deserializeSnapshot).
  *
- * @returns the last transaction that is in it: as it says itself (since 3.6), and at least the newest of its nodes
- * @throws StorageError SnapshotCorrupt
+ * @returns The zxid that the snapshot records (since 3.6) or the newest zxid of its znodes, whichever is higher.
+ * @throws StorageError (SnapshotCorrupt) if the data is invalid.
  */
 export async function readNamelessSnapshot(chunks: Chunks, target: SnapshotTarget): Promise<bigint> {
   const feed = new SnapshotFeed(chunks);
@@ -100,7 +100,11 @@ export async function readNamelessSnapshot(chunks: Chunks, target: SnapshotTarge
   }
 }
 
-/** What a file and a SNAP from a leader have in common: sessions, ACLs, nodes and their end. @throws WireError */
+/**
+ * Reads the sections that a snapshot file and a leader's SNAP have in common: sessions, ACLs and znodes.
+ *
+ * @throws WireError if the data is invalid.
+ */
 export async function readContent(feed: SnapshotFeed, target: SnapshotContent): Promise<void> {
   await readEach(feed, await feed.next(countOf), readSession, (session) => target.addSession(session));
   await readEach(feed, await feed.next(countOf), readAcl, (acl) => target.addAcl(acl));
@@ -143,7 +147,7 @@ function readAcl(reader: JuteReader): SnapshotAcl {
   return { key: reader.long(), acl: aclList.read(reader) };
 }
 
-/** @returns null at the end of the nodes */
+/** @returns The znode, or null at the end of the znode list. */
 function readNode(reader: JuteReader): SnapshotNode | null {
   const path = reader.buffer() ?? NO_BYTES;
   if (path.length === 1 && path[0] === SLASH) return null;
@@ -163,7 +167,7 @@ function readNode(reader: JuteReader): SnapshotNode | null {
   };
 }
 
-/** The digest and the last zxid, which older servers do not write. */
+/** Reads the digest and the last zxid. Both are optional, because older servers do not write them. */
 async function readTail(
   feed: SnapshotFeed,
 ): Promise<{ readonly digest: ZxidDigest | null; readonly lastZxid: bigint | null }> {
@@ -185,7 +189,7 @@ async function readTail(
   return { digest, lastZxid };
 }
 
-/** Reads a seal and compares it with the checksum of everything before it. */
+/** Reads a seal and verifies its checksum against all preceding bytes. */
 async function checkSeal(feed: SnapshotFeed): Promise<void> {
   const actual = feed.adler;
   const seal = await feed.next((reader) => ({ expected: reader.long(), end: reader.ustring() }));

@@ -1,6 +1,6 @@
 /**
- * A state as the bytes of a snapshot file (FileSnap.serialize, SerializeUtils, DataTree.serialize). In: a
- * SnapshotSource. Out: chunks, between which the state may go on changing.
+ * Serializes the server state as a snapshot (FileSnap.serialize, SerializeUtils, DataTree.serialize). The output is
+ * produced in chunks, and the state may keep changing between them.
  */
 
 import { adler32 } from '../../core/base/checksum.ts';
@@ -16,13 +16,13 @@ import { snapshotName } from './file-names.ts';
 import { END_PATH, SNAPSHOT_DBID, SNAPSHOT_MAGIC, SNAPSHOT_VERSION } from './snapshot-format.ts';
 
 const CHUNK_BYTES = 64 * 1024;
-/** Room for the entry that carries a chunk past its size. */
+/** Extra capacity for the entry that pushes a chunk over its target size. */
 const SLACK_BYTES = 4 * 1024;
 const ADLER_START = 1;
 
 const aclList = vector(AclRecord);
 
-/** Bytes that are due, and the checksum of all that went before them. */
+/** Buffers the current chunk and tracks the checksum of all earlier chunks. */
 class Output {
   writer = new JuteWriter(CHUNK_BYTES + SLACK_BYTES);
   adler = ADLER_START;
@@ -38,14 +38,14 @@ class Output {
     return chunk;
   }
 
-  /** The checksum of everything so far, and "/". The chunk before it must have been taken. */
+  /** Writes a seal: the checksum so far, followed by "/". Call `take` first, so that the checksum is current. */
   seal(): void {
     this.writer.long(BigInt(this.adler));
     ustring.write(this.writer, END_PATH);
   }
 }
 
-/** The sections that a snapshot file and a SNAP to a learner have in common: sessions, ACLs, nodes and their end. */
+/** Serializes the sections that a snapshot file and a SNAP to a learner have in common: sessions, ACLs and znodes. */
 export function* contentChunks(source: SnapshotSource): IterableIterator<Uint8Array> {
   const out = new Output();
   yield* content(out, source);
@@ -53,9 +53,9 @@ export function* contentChunks(source: SnapshotSource): IterableIterator<Uint8Ar
 }
 
 /**
- * The file's bytes in chunks of about 64 KiB. Releases the source when it ends, however it ends.
+ * Serializes a snapshot file in chunks of about 64 KiB. The source is released when iteration ends for any reason.
  *
- * @param withLastZxid end with the last transaction's zxid, as servers do since 3.9; older ones read on past it
+ * @param withLastZxid Whether to append the last zxid, as servers do since 3.9. Older servers ignore it.
  */
 export function* snapshotChunks(source: SnapshotSource, withLastZxid = false): IterableIterator<Uint8Array> {
   try {
@@ -66,7 +66,7 @@ export function* snapshotChunks(source: SnapshotSource, withLastZxid = false): I
     yield* content(out, source);
     yield out.take();
     out.seal();
-    // Asked for only now: the tree had this digest after the nodes were written, not before.
+    // Read the digest only now, because it must describe the tree after all znodes have been written.
     const digest = source.digest();
     if (digest !== null) {
       out.writer.long(digest.zxid);
@@ -121,21 +121,22 @@ function writeNode(writer: JuteWriter, node: SnapshotNode): void {
   writer.long(node.pzxid);
 }
 
-/** How a snapshot is written. */
+/** Options that determine the format of a snapshot file. */
 export interface SnapshotForm {
   readonly compression: Compression;
   readonly codecs: SnapshotCodecs;
-  /** serializeLastProcessedZxid.enabled; false in tests that do not say. */
+  /** Whether to append the last zxid (serializeLastProcessedZxid.enabled). Defaults to false. */
   readonly withLastZxid?: boolean;
 }
 
 /**
- * Writes `snapshot.<zxid>`, and `.gz` or `.snappy` when it is compressed, whole or not at all. A snapshot of that name
- * that is there already is replaced.
+ * Writes `snapshot.<zxid>` atomically, with the extension `.gz` or `.snappy` if it is compressed. An existing file with
+ * that name is replaced.
  *
- * @param giveWay awaited after each chunk, so that the server can go on serving
- * @returns the file's name
- * @throws StorageError WriteFailed; the log still has everything, so the server can go on
+ * @param yieldToEventLoop Awaited after each chunk, so that the server keeps serving requests.
+ * @returns The name of the file.
+ * @throws StorageError (WriteFailed) on an I/O error. The server can continue, because the log still has all
+ *   transactions.
  */
 export async function writeSnapshot(
   storage: Storage,
@@ -150,7 +151,7 @@ export async function writeSnapshot(
     if (error instanceof InvariantError) throw error;
     throw new StorageError('WriteFailed', `${name} cannot be written: ${String(error)}`, name);
   } finally {
-    // The chunks release it too, but only once the first of them was asked for.
+    // The generator also releases the source, but only if iteration has started.
     source.release();
   }
   return name;

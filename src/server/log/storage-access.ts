@@ -1,9 +1,14 @@
-/** What a disk refuses, told by the name of the file. */
+/** Wraps I/O errors in a StorageError that names the affected file. */
 
 import type { Storage } from './storage.ts';
 import { StorageError } from './storage-error.ts';
 
-/** What the disk answers. @param name null for the directory @throws StorageError ReadFailed */
+/**
+ * Awaits a read operation.
+ *
+ * @param name The file name, or null for the directory itself.
+ * @throws StorageError (ReadFailed) if the operation fails.
+ */
 export async function reading<T>(name: string | null, answer: Promise<T>): Promise<T> {
   try {
     return await answer;
@@ -12,7 +17,11 @@ export async function reading<T>(name: string | null, answer: Promise<T>): Promi
   }
 }
 
-/** What recovery repairs. @throws StorageError WriteFailed */
+/**
+ * Awaits a write operation that is part of recovery.
+ *
+ * @throws StorageError (WriteFailed) if the operation fails.
+ */
 export async function repairing<T>(name: string, answer: Promise<T>): Promise<T> {
   try {
     return await answer;
@@ -26,7 +35,11 @@ export async function repairing<T>(name: string, answer: Promise<T>): Promise<T>
   }
 }
 
-/** A file in pieces, from an offset on. @throws StorageError ReadFailed */
+/**
+ * Streams a file, starting at the given offset.
+ *
+ * @throws StorageError (ReadFailed) on an I/O error.
+ */
 export async function* chunksOf(
   storage: Pick<Storage, 'stream'>,
   name: string,

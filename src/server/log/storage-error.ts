@@ -1,23 +1,23 @@
-/** What can be wrong with a data directory: each says which file, where in it, and what a person can do. */
+/** Errors in a data directory. Each one names the file, the position in it, and what the user can do. */
 
 import { ZooError } from '../../core/model/errors.ts';
 
 export type StorageProblem =
-  /** A log entry that is not what was written. */
+  /** A log entry is corrupt. */
   | 'LogCorrupt'
-  /** Transactions are missing between two that are there. */
+  /** Transactions are missing from the sequence in the logs. */
   | 'LogGap'
   /** No snapshot can be read. */
   | 'SnapshotCorrupt'
   /** There are logs but no snapshot. */
   | 'SnapshotMissing'
-  /** Logs and snapshots are in each other's directory. */
+  /** Logs are in the snapshot directory, or snapshots are in the log directory. */
   | 'Misplaced'
-  /** A kind of snapshot that cannot be read here. */
+  /** A snapshot uses a format that this server cannot read. */
   | 'SnapshotUnsupported'
-  /** The disk refused to read. */
+  /** A read failed with an I/O error. */
   | 'ReadFailed'
-  /** The disk refused to write. */
+  /** A write failed with an I/O error. */
   | 'WriteFailed';
 
 export class StorageError extends ZooError {
@@ -25,9 +25,9 @@ export class StorageError extends ZooError {
   readonly kind = 'weather';
   readonly retrySafe = false;
   readonly code: StorageProblem;
-  /** The file's name within its directory; null when it is about none in particular. */
+  /** The name of the affected file, or null if the error does not concern a specific file. */
   readonly file: string | null;
-  /** Where in the file, in bytes; null when it is about the whole of it. */
+  /** The byte offset in the file, or null if the error concerns the whole file. */
   readonly offset: number | null;
 
   constructor(code: StorageProblem, message: string, file: string | null = null, offset: number | null = null) {

@@ -1,40 +1,40 @@
 /**
- * The disk as the ensemble sees it: one directory of files (`version-2`). platform/ implements it with Node's
- * files, test/sim with a disk that loses and tears what was not synced.
+ * The server's view of the disk, which is one directory of files (`version-2`). The platform layer implements it with
+ * Node's file system. The simulator implements it with a disk that loses or tears unsynced writes.
  */
 
 export interface StorageFile {
-  /** Appends at the end of what was written before (not at the end of preallocated space). */
+  /** Appends after the previously written data, not after the preallocated space. */
   append(bytes: Uint8Array): Promise<void>;
-  /** Resolves when all appended bytes would survive a power cut. */
+  /** Resolves when all appended bytes are durable, so that they survive a power failure. */
   sync(): Promise<void>;
-  /** Makes room ahead with zeros, without moving the end of what was appended. */
+  /** Extends the file with zeros, without moving the append position. */
   preallocate(totalBytes: number): Promise<void>;
   close(): Promise<void>;
 }
 
 export interface Storage {
-  /** File names, unsorted. */
+  /** Returns the file names in no particular order. */
   list(): Promise<readonly string[]>;
   read(name: string): Promise<Uint8Array>;
-  /** The last bytes of a file: `bytes` of them, or all when it is shorter. */
+  /** Reads the last `bytes` bytes of a file, or the whole file if it is shorter. */
   readTail(name: string, bytes: number): Promise<Uint8Array>;
-  /** A file's bytes from an offset (0 unless given) to its end, in pieces, so that a large one need not be in memory at once. */
+  /** Streams a file in chunks, starting at offset `from` (default 0), so that a large file need not fit in memory. */
   stream(name: string, from?: number): AsyncIterable<Uint8Array>;
   /**
-   * Creates a file that must not exist and that begins with these bytes. It is there with all of them, durably, or not
-   * at all: Apache's server does not start on a log without a whole header.
+   * Creates a new file with its initial bytes, atomically and durably. The file must not exist yet. Atomicity matters
+   * because Apache's server cannot start if a log has an incomplete header.
    */
   create(name: string, first: Uint8Array): Promise<StorageFile>;
-  /** Writes a whole file under a temporary name, syncs it, and renames it: all or nothing. */
+  /** Writes a file atomically: it is written under a temporary name, synced and then renamed. */
   writeWhole(name: string, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void>;
   /**
-   * Cuts a file to a length, and makes what is left durable although an earlier sync of it may have failed: from
-   * `doubtful` on it is written again, for the system may take what it failed to write for written.
+   * Truncates a file and makes the remainder durable. The bytes from `rewriteFrom` onward are written again, because
+   * after a failed fsync the operating system may treat unwritten pages as written.
    */
   truncate(name: string, bytes: number, doubtful?: number): Promise<void>;
   remove(name: string): Promise<void>;
   size(name: string): Promise<number>;
-  /** When it was written last, ms since 1970; where the disk tells it. */
+  /** Returns the file's modification time in milliseconds since the Unix epoch. Not every storage supports it. */
   modifiedMs?(name: string): Promise<number>;
 }

@@ -1,8 +1,8 @@
-/** Streams of bytes in chunks, and what packs and unpacks them. */
+/** Types for chunked byte streams and their compression codecs. */
 
 export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
-/** Packs and unpacks a stream, a few chunks at a time; what is damaged makes the unpacked stream throw. */
+/** Compresses and decompresses a stream incrementally. The decompressed stream throws if the input is corrupt. */
 export interface StreamCodec {
   pack(chunks: Chunks): AsyncIterable<Uint8Array>;
   unpack(chunks: Chunks): AsyncIterable<Uint8Array>;

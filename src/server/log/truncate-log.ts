@@ -1,7 +1,7 @@
 /**
- * Cuts a history short (FileTxnSnapLog.truncateLog): a learner gives up transactions that its leader never committed.
- * Must hold: cut off at any moment, it leaves either the old history or the new one. So the snapshots that hold too
- * much go first, then the logs from the newest on.
+ * Truncates a learner's history to discard transactions that the leader never committed (FileTxnSnapLog.truncateLog). A
+ * crash at any point must leave either the old history or the new one. So snapshots that are too new are removed first,
+ * and then the logs, newest first.
  */
 
 import { counterOf } from '../../core/model/zxid.ts';
@@ -16,11 +16,11 @@ import type { Storage } from './storage.ts';
 import type { SnapshotTarget } from '../txn/snapshot-content.ts';
 
 /**
- * Removes everything after `zxid`, where that leaves a whole history. Where it would not (the snapshots that are old
- * enough are gone, or a leader's tree left a hole in the log before), nothing is touched: what is here may be what the
- * ensemble counts on.
+ * Removes all transactions after `zxid`, provided that a complete history remains. Otherwise nothing is changed,
+ * because the ensemble may depend on this copy. That happens if no snapshot is old enough, or if an earlier SNAP sync
+ * left a gap in the log.
  *
- * @returns whether it was done
+ * @returns Whether the history was truncated.
  */
 export async function truncateAfter(
   snapshots: Storage,
@@ -30,8 +30,8 @@ export async function truncateAfter(
 ): Promise<boolean> {
   const early = snapshotsOf(await snapshots.list()).filter((file) => file.zxid <= zxid);
   const newest = early.at(-1);
-  // One that was written while the server was at work may have more than its name says. The ones before it were whole
-  // when it was begun, so they have nothing that it had not.
+  // A fuzzy snapshot may contain transactions after the zxid in its name. Older snapshots were complete before it was
+  // started, so they contain nothing beyond that zxid.
   const tooMuch = newest !== undefined && ((await reachOf(snapshots, newest, codecs)) ?? zxid) > zxid ? newest : null;
   const base = tooMuch === null ? newest : early.at(-2);
   if (base === undefined || (await reachOf(snapshots, base, codecs)) === null) return false;
@@ -41,7 +41,7 @@ export async function truncateAfter(
   return true;
 }
 
-/** Whether the logs have everything from a snapshot on up to `zxid`. */
+/** Returns whether the logs contain every transaction after `from`, up to and including `zxid`. */
 async function leadsTo(logs: Storage, from: bigint, zxid: bigint): Promise<boolean> {
   let at = from;
   let next: bigint | null = null;
@@ -58,11 +58,11 @@ async function leadsTo(logs: Storage, from: bigint, zxid: bigint): Promise<boole
       at = here;
     });
   }
-  // No transaction has the zxid with which an epoch begins: then the one after it tells that this is the place.
+  // No transaction has the zxid that starts an epoch, so in that case check for the epoch's first transaction.
   return whole && (at === zxid || (counterOf(zxid) === 0 && next === zxid + 1n));
 }
 
-/** The last transaction that may be in a snapshot; null when it cannot be read. */
+/** Returns the highest zxid that the snapshot may contain, or null if the snapshot is corrupt. */
 async function reachOf(snapshots: Storage, { name, zxid }: NamedFile, codecs: SnapshotCodecs): Promise<bigint | null> {
   let reach = zxid;
   const nothing = (): void => undefined;
@@ -85,7 +85,9 @@ async function reachOf(snapshots: Storage, { name, zxid }: NamedFile, codecs: Sn
   return reach;
 }
 
-/** The same without looking whether enough is left: what is to come takes the place of all. */
+/**
+ * Removes all transactions after `zxid` without checking what remains. Use it when a new snapshot replaces the history.
+ */
 export async function removeAfter(snapshots: Storage, logs: Storage, zxid: bigint): Promise<void> {
   for (const { name } of snapshotsOf(await snapshots.list())
     .filter((file) => file.zxid > zxid)
@@ -93,13 +95,13 @@ export async function removeAfter(snapshots: Storage, logs: Storage, zxid: bigin
     await snapshots.remove(name);
   const files = logsOf(await logs.list());
   for (const { name } of files.filter((file) => file.zxid > zxid).reverse()) await logs.remove(name);
-  // Apache's followers write transactions again when they live through a change of the leader, in a new file as well:
-  // then the file before has more than is wanted, too.
+  // After a leader change, Apache's followers may log the same transactions again in a new file, so earlier files may
+  // need truncating too.
   for (const { name } of files.filter((file) => file.zxid <= zxid).reverse())
     if (!(await cut(logs, name, zxid))) return;
 }
 
-/** Ends a log before its first transaction that is beyond. @returns whether there was one */
+/** Truncates one log before its first transaction after `zxid`, and returns whether it had such a transaction. */
 async function cut(logs: Storage, name: string, zxid: bigint): Promise<boolean> {
   let end = LOG_HEADER_BYTES;
   let more = false;

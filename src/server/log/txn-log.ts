@@ -1,7 +1,6 @@
 /**
- * The transaction log being written: `log.<zxid>` files in ZooKeeper's format. In: transactions in order. Out: a
- * promise for each sync. Must hold: a sync resolves only when everything appended before it would survive a power cut;
- * after a failed write nothing is ever said to be durable again.
+ * Writes transactions to `log.<zxid>` files in ZooKeeper's format. A sync resolves only when everything appended before
+ * it is durable. After a failed write, no later sync ever succeeds.
  */
 
 import { invariant } from '../../core/base/invariant.ts';
@@ -14,23 +13,23 @@ import { BATCH_TXNS_MAX } from './log-tail.ts';
 import { StorageError } from './storage-error.ts';
 
 export interface TxnLogOptions {
-  /** Room made ahead, in bytes (preAllocSize): 64 MiB unless said otherwise, 0 for none. */
+  /** The preallocation step (preAllocSize). Defaults to 64 MiB, and 0 disables preallocation. */
   readonly preallocateBytes?: number;
-  /** forceSync=no: `sync` hands the bytes to the system but does not wait for the disk. */
+  /** If false (forceSync=no), `sync` passes the bytes to the operating system without waiting for the disk. */
   readonly forceSync?: boolean;
-  /** txnLogSizeLimitInKb, in bytes: a file that has grown past it is followed by a new one. 0: no limit. */
+  /** The file size above which a new log is started (txnLogSizeLimitInKb, in bytes), or 0 for no limit. */
   readonly fileBytesMax?: number;
 }
 
 const PREALLOCATE_BYTES = 64 * 1024 * 1024;
-/** Room is made when less than this is left (FilePadding). */
+/** More space is preallocated when less than this is left (FilePadding). */
 const ROOM_LEFT_BYTES = 4096;
 
-/** What is appended to one file and not yet handed to the storage. */
+/** Entries that belong to one file and have not been written to storage yet. */
 interface Segment {
-  /** The file to begin; null to go on with the current one. */
+  /** The name of the file to create, or null to continue the current file. */
   readonly begins: string | null;
-  /** Synced one by one: recovery counts on it that never more than a batch is on its way to the disk. */
+  /** The batches are synced one by one, because recovery assumes that at most one batch is ever unsynced. */
   readonly batches: LogBatch[];
 }
 
@@ -46,14 +45,14 @@ export class TxnLog {
   readonly #forceSync: boolean;
   readonly #fileBytesMax: number;
   #waiting: Segment[] = [];
-  /** Written, and ready to be filled again. */
+  /** A batch that has been written and can be reused. */
   #spare: LogBatch | null = null;
   #open: OpenFile | null = null;
   #rolled = true;
   #fileBytes = 0;
   #bytesAppended = 0;
   #lastZxid: bigint | null = null;
-  /** The sync under way, and the one that begins after it. */
+  /** The sync in progress. `#next` is the sync that starts after it. */
   #running: Promise<void> | null = null;
   #next: Promise<void> | null = null;
   #failure: StorageError | null = null;
@@ -65,34 +64,34 @@ export class TxnLog {
     this.#fileBytesMax = options.fileBytesMax ?? 0;
   }
 
-  /** Bytes of the current file, what is not synced yet included; 0 before its first transaction. */
+  /** The size of the current file, including unsynced entries. It is 0 before the first transaction. */
   get fileBytes(): number {
     return this.#fileBytes;
   }
 
-  /** Bytes appended since this log was made, over all files: the cadence of snapshots. */
+  /** The total number of bytes appended across all files, which determines when a snapshot is due. */
   get bytesAppended(): number {
     return this.#bytesAppended;
   }
 
-  /** The last transaction appended, or null. */
+  /** The zxid of the last appended transaction, or null if there is none. */
   get lastZxid(): bigint | null {
     return this.#lastZxid;
   }
 
-  /** True when everything appended is durable. */
+  /** Whether all appended transactions are durable. */
   get idle(): boolean {
     return this.#waiting.length === 0 && this.#running === null;
   }
 
   /**
-   * Takes one transaction in; it is durable when a `sync` called later has resolved.
+   * Appends a transaction, which is durable once a later `sync` has resolved.
    *
-   * @param bytes what encodeTransaction gave, which is copied
-   * @param zxid must be greater than the last one
+   * @param bytes The encoded transaction. It is copied.
+   * @param zxid The transaction's zxid, which must be greater than the previous one.
    */
   append(bytes: Uint8Array, zxid: bigint): void {
-    // Asked first: every write passes here, and the messages take longer to make than the rest.
+    // Check before calling `invariant`: this is a hot path, and building the messages costs more than the append.
     if (bytes.length === 0) invariant(false, `an empty transaction ${formatId(zxid)}`);
     if (this.#lastZxid !== null && zxid <= this.#lastZxid)
       invariant(false, `${formatId(zxid)} logged after ${formatId(this.#lastZxid)}`);
@@ -105,10 +104,9 @@ export class TxnLog {
   }
 
   /**
-   * Resolves when everything appended before the call is durable. Calls that come while the disk is busy share the
-   * next fsync.
+   * Resolves when everything appended before the call is durable. Calls made during an fsync share the next one.
    *
-   * @throws StorageError WriteFailed, now and at every later call
+   * @throws StorageError (WriteFailed) if a write fails, and on every later call.
    */
   sync(): Promise<void> {
     if (this.#running === null) return this.#start();
@@ -119,12 +117,16 @@ export class TxnLog {
     return this.#next;
   }
 
-  /** The next transaction begins a new file. */
+  /** Makes the next transaction start a new file. */
   roll(): void {
     this.#rolled = true;
   }
 
-  /** Syncs and closes. @throws StorageError */
+  /**
+   * Syncs and closes the log.
+   *
+   * @throws StorageError if the sync fails.
+   */
   async close(): Promise<void> {
     try {
       await this.sync();
@@ -142,7 +144,7 @@ export class TxnLog {
     this.#fileBytes = LOG_HEADER_BYTES;
   }
 
-  /** The one that the next transaction goes to. */
+  /** Returns the batch that receives the next transaction. */
   #batch(): LogBatch {
     if (this.#waiting.length === 0) this.#waiting.push({ begins: null, batches: [] });
     const { batches } = this.#waiting.at(-1) as Segment;
@@ -215,7 +217,7 @@ export class TxnLog {
   async #makeRoom(open: OpenFile, end: number): Promise<void> {
     const step = this.#preallocateBytes;
     if (step <= 0 || end + ROOM_LEFT_BYTES < open.size) return;
-    // Apache's first size is the header plus one step; from then on whole steps are added.
+    // As in Apache's server, the initial size is the header plus one step, and the file then grows in whole steps.
     const base = open.size === 0 ? LOG_HEADER_BYTES : open.size;
     const steps = Math.max(1, Math.ceil((end + ROOM_LEFT_BYTES - base) / step));
     open.size = base + steps * step;

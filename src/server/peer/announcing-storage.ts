@@ -1,10 +1,13 @@
-/** The logs' directory of a member: before a log is begun with another epoch's transaction, that epoch is announced. */
+/**
+ * Wraps a member's log storage so that a new epoch is recorded on disk before the first log file of that epoch is
+ * created.
+ */
 
 import { epochOf } from '../../core/model/zxid.ts';
 import { logsOf } from '../log/file-names.ts';
 import type { Storage } from '../log/storage.ts';
 
-/** @param announce EpochFiles.announce */
+/** @param announce Records the epoch on disk. See `EpochFiles.announce`. */
 export function announcing(storage: Storage, announce: (epoch: number) => Promise<void>): Storage {
   return {
     list: () => storage.list(),

@@ -1,6 +1,6 @@
 /**
- * The leader port of members that prove to each other who they are: nothing else is said on a connection before that
- * (Learner.connectToLeader, LearnerHandler). Must hold: who proves nothing in time is sent away.
+ * Adds authentication to the quorum port, before any other message is exchanged (Learner.connectToLeader,
+ * LearnerHandler). A peer that does not authenticate in time is disconnected.
  */
 
 import type { CancelTimer, Clock } from '../../core/base/clock.ts';
@@ -13,11 +13,14 @@ import type { AuthEnd, AuthExchange, AuthProgress, PeerAuth } from '../replicati
 export interface AuthenticationParts {
   readonly clock: Clock;
   readonly logger: Logger;
-  /** For a whole exchange. */
+  /** The timeout for the whole authentication exchange. */
   readonly timeoutMs: number;
 }
 
-/** The network with proofs in front of every conversation on the leader port. The election port has its own, behind greetings. */
+/**
+ * Wraps a network so that every quorum port connection starts with authentication. The election port authenticates
+ * separately, after its initial message.
+ */
 export function authenticatedNetwork(
   network: QuorumNetwork,
   auth: PeerAuth,
@@ -42,7 +45,7 @@ export function authenticatedNetwork(
       return {
         ...listener,
         close: () => {
-          // A port is closed when all its connections are: those of whom nobody else knows yet must not keep it open.
+          // Closing a port waits for all its connections, so drop the unauthenticated ones, which no other code tracks.
           for (const handler of waiting) handler.abandon();
           return listener.close();
         },
@@ -71,7 +74,7 @@ export function authenticatedNetwork(
   };
 }
 
-/** Lets the exchange have the connection, and after it the one who is there for it. */
+/** Runs the authentication exchange on a connection, and then forwards all events to the real handler. */
 class ProvingHandler implements SocketHandler {
   readonly #socket: ClientSocket;
   readonly #exchange: AuthExchange;
@@ -80,7 +83,7 @@ class ProvingHandler implements SocketHandler {
   readonly #cancelTimer: CancelTimer;
   #inner: SocketHandler | null = null;
   #over = false;
-  /** Called when it is known who is there, or that nobody is. */
+  /** Called when authentication has succeeded, failed or been abandoned. */
   decided: () => void = () => undefined;
 
   constructor(
@@ -115,7 +118,7 @@ class ProvingHandler implements SocketHandler {
     }
   }
 
-  /** Nobody waits any more for what is being proved. */
+  /** Closes the connection without reporting a failure, because the result is no longer needed. */
   abandon(): void {
     if (this.#over) return;
     this.#settle();
@@ -137,7 +140,7 @@ class ProvingHandler implements SocketHandler {
     if (this.#over) return;
     this.#settle();
     if (!end.passed) {
-      // What was said last has to reach the other side: it is told that it is not believed.
+      // Close gracefully, so that the peer receives the last message, which reports the rejection.
       this.#socket.end();
       this.#fail(end.reason);
       return;

@@ -1,6 +1,6 @@
 /**
- * How often and for how long a member is without a leader (QuorumPeer.run, setZabState; Leader.lead,
- * Follower.followLeader). In: what becomes of the member, in order. Out: figures of `mntr`.
+ * Records for `mntr` how often and for how long a member has no leader (QuorumPeer.run, setZabState; Leader.lead,
+ * Follower.followLeader).
  */
 
 import type { Clock } from '../../core/base/clock.ts';
@@ -9,9 +9,9 @@ import type { ServerStats } from '../processors/stats.ts';
 export class Availability {
   readonly #stats: ServerStats;
   readonly #clock: Clock;
-  /** Since when nobody is served here, on the monotonic clock; null while clients are. */
+  /** The monotonic time at which this server stopped serving clients, or null while it is serving. */
   #lostMs: number | null = null;
-  /** Since when a leader is looked for; null: it is not. */
+  /** The start time of the current election, or null if there is none. */
   #lookingMs: number | null = null;
 
   constructor(stats: ServerStats, clock: Clock) {
@@ -19,21 +19,21 @@ export class Availability {
     this.#clock = clock;
   }
 
-  /** A leader is looked for: `looking_count`. */
+  /** Records the start of an election in `looking_count`. */
   looks(): void {
     this.#stats.count('looking_count');
     this.#lookingMs = this.#clock.monotonicMs();
     this.lost();
   }
 
-  /** Nobody is served, whether an election follows or another leader was designated. */
+  /** Records that the server has stopped serving, whether an election follows or a new leader was designated. */
   lost(): void {
     this.#lostMs ??= this.#clock.monotonicMs();
   }
 
   /**
-   * There is a leader: `election_time`, which observers, who do not vote, do not count. Without an election there is none
-   * to count; Apache's servers then take the time since their machine was started for it.
+   * Records `election_time`, except on observers, which do not vote. Nothing is recorded if no election took place.
+   * (Apache's server records the machine's uptime in that case.)
    */
   elected(observes: boolean): void {
     if (this.#lookingMs !== null && !observes)
@@ -41,7 +41,7 @@ export class Availability {
     this.#lookingMs = null;
   }
 
-  /** Clients are served: `unavailable_time`, and at the leader `leader_unavailable_time` as well. */
+  /** Records `unavailable_time` when serving resumes, and also `leader_unavailable_time` on the leader. */
   serves(leads: boolean): void {
     if (this.#lostMs === null) return;
     const lostForMs = this.#clock.monotonicMs() - this.#lostMs;

@@ -1,4 +1,4 @@
-/** Chunks that are pushed in at one end and awaited at the other. Must hold: it says when it has too much. */
+/** An asynchronous queue of byte chunks. It reports when it is full, so that the producer can pause. */
 
 const FULL_BYTES = 4 * 1024 * 1024;
 
@@ -22,13 +22,13 @@ export class ByteQueue implements AsyncIterable<Uint8Array> {
     this.#wake();
   }
 
-  /** No more will come. */
+  /** Signals that no more chunks will be pushed. */
   end(): void {
     this.#ended = true;
     this.#wake();
   }
 
-  /** What has come and was not awaited. */
+  /** Removes and returns all chunks that have not been consumed yet. */
   takeAll(): Uint8Array[] {
     const chunks = this.#chunks;
     this.#chunks = [];

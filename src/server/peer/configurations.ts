@@ -1,6 +1,6 @@
 /**
- * The configuration in force and the one last seen (QuorumPeer.setQuorumVerifier, setLastSeenQuorumVerifier,
- * processReconfig). In: what the leader proposes, commits and tells. Out: what has to be done about it.
+ * Tracks the active and the last seen ensemble configuration as the leader proposes and commits changes
+ * (QuorumPeer.setQuorumVerifier, setLastSeenQuorumVerifier, processReconfig).
  */
 
 import type { Logger } from '../../core/base/logger.ts';
@@ -18,36 +18,37 @@ import { formatServerSpec, withoutClients, type MemberRole } from '../replicatio
 export interface ConfigurationsOptions {
   readonly reconfigEnabled: boolean;
   readonly standaloneEnabled: boolean;
-  /** Told when a configuration cannot be read whole; absent in tests. */
+  /** Receives a warning if a configuration cannot be fully parsed. Tests may omit it. */
   readonly logger?: Logger;
 }
 
-/** Keeps configurations beside zoo.cfg, as Apache's server does. */
+/** Stores dynamic configuration files next to zoo.cfg, as Apache's server does. */
 export interface ConfigFiles {
-  /** One that is proposed (`.dynamic.next`). */
+  /** Saves a proposed configuration as `.dynamic.next`. */
   saveNext(text: string): void;
-  /** The one that was proposed last and is not in force yet; null: there is none. */
+  /** Returns the last proposed configuration that is not active yet, or null if there is none. */
   next(): string | null;
-  /** It was never decided. */
+  /** Deletes a proposed configuration that was never committed. */
   forgetNext(): void;
-  /** One that is in force: `.dynamic.<version>`, which zoo.cfg names from now on. */
+  /** Saves the active configuration as `.dynamic.<version>` and points zoo.cfg to that file. */
   saveCurrent(membership: Membership): void;
 }
 
-/** What a configuration that came into force means for this server. */
+/** The effect that activating a configuration has on this server. */
 export interface Activation {
-  /** It must begin anew, with the designated leader or by an election. */
+  /** Whether this server must end its epoch, and then follow the designated leader or start an election. */
   readonly major: boolean;
   readonly previous: Membership;
 }
 
 /**
- * What a server that starts has last seen (QuorumPeerConfig.parse). A leader's word counts as well as the log: Apache's
- * leaders bring a configuration into force that their members acknowledged as they joined them, and never logged.
+ * Determines the last seen configuration at startup (QuorumPeerConfig.parse). The `.dynamic.next` file counts as well
+ * as the log, because Apache's leaders can activate a configuration that members acknowledged while joining but never
+ * logged.
  *
- * @param logged the configuration that the log has last, committed or not
- * @param next the one that was kept beside zoo.cfg
- * @param lastZxid of the log: what it has gone past without was never decided
+ * @param logged The last configuration in the log, whether committed or not.
+ * @param next The contents of the `.dynamic.next` file.
+ * @param lastZxid The last logged zxid. An unlogged configuration with a version at or below it was never committed.
  */
 export function lastSeenAtStart(logged: string | null, next: string | null, lastZxid: bigint): Membership | null {
   const [fromLog = null, fromFile = null] = [logged, next].map((text) => {
@@ -65,10 +66,10 @@ export class Configurations {
   readonly #onChange: (memberships: Memberships) => void;
   #current: Membership;
   #lastSeen: Membership;
-  /** The last one of which it was said that it cannot be read. */
+  /** The last configuration that was reported as not fully parsed, so that the warning is not repeated. */
   #toldOf: Membership | null = null;
 
-  /** @param lastSeen as the tree or the disk remember it; null: the one in force */
+  /** @param lastSeen The last seen configuration from the tree or the disk, or null to use the active one. */
   constructor(
     current: Membership,
     lastSeen: Membership | null,
@@ -89,7 +90,7 @@ export class Configurations {
     this.#onChange(this.memberships);
   }
 
-  /** Whoever runs this server has to know why it never leads. */
+  /** Warns about a configuration that cannot be fully parsed, so the operator knows why this server never leads. */
   #tellUnread(): void {
     const which = [this.#lastSeen, this.#current].find(({ unread }) => unread !== null) ?? null;
     if (which === null || which === this.#toldOf) return;
@@ -113,15 +114,15 @@ export class Configurations {
     return { current: this.#current, lastSeen: this.#lastSeen };
   }
 
-  /** Whether one is being introduced. */
+  /** Whether a reconfiguration has been proposed and is not active yet. */
   get pending(): boolean {
     return this.#lastSeen.version > this.#current.version;
   }
 
   /**
-   * One that is proposed, or that the leader has. Older ones change nothing, and without reconfigEnabled none does
-   * (QuorumPeer.setLastSeenQuorumVerifier): a leader would give its members a version that it forgets with its next start,
-   * and turn them away then.
+   * Records a configuration that was proposed or received from the leader. Older versions are ignored. So is every
+   * version if reconfigEnabled is off (QuorumPeer.setLastSeenQuorumVerifier), because a restarted leader would forget
+   * the version that it gave its followers and then reject them.
    */
   see(membership: Membership): void {
     if (!this.#options.reconfigEnabled || membership.version <= this.#lastSeen.version) return;
@@ -131,10 +132,10 @@ export class Configurations {
   }
 
   /**
-   * The log was cut or replaced. What had been proposed in it and is not there any more was never decided: its quorum is
-   * not needed, and no leader brings it into force.
+   * Recomputes the last seen configuration after the log was truncated or replaced. A proposal that is no longer in the
+   * log was never committed, so its quorum is not required and no leader will activate it.
    *
-   * @param logged the node of the configuration as the log has it now; null: it has none
+   * @param logged The current data of the config znode, or null if there is none.
    */
   relearn(logged: Uint8Array | null): void {
     if (!this.#options.reconfigEnabled) return;
@@ -146,17 +147,17 @@ export class Configurations {
     this.#changed();
   }
 
-  /** A text from the leader; null when it cannot be read. */
+  /** Parses a configuration from the leader. Returns null if the text is invalid. */
   read(text: string): Membership | null {
     const read = readAgreed(text);
     return typeof read === 'string' ? null : read;
   }
 
   /**
-   * Comes into force.
+   * Makes a configuration the active one.
    *
-   * @param leader who leads now
-   * @param designated who leads from now on; null: that is for an election to say
+   * @param leader The id of the current leader.
+   * @param designated The id of the next leader, or null if an election decides.
    */
   activate(next: Membership, sid: bigint, leader: bigint, designated: bigint | null): Activation {
     const previous = this.#current;
@@ -172,7 +173,11 @@ export class Configurations {
     return { major: roleChanged || leaderChanged, previous };
   }
 
-  /** Judges reconfig requests for a leader. @param synced who could be counted for a new configuration */
+  /**
+   * Creates the function with which a leader validates a reconfig request and builds the new configuration.
+   *
+   * @param synced Returns the synchronized servers, which count toward the new configuration's quorum.
+   */
   judge(synced: () => ReadonlySet<bigint>): Reconfigure {
     return (request, zxid) => {
       if (this.pending) throw new KeeperError(ErrorCode.ReconfigInProgress);
@@ -195,8 +200,8 @@ export class Configurations {
 }
 
 /**
- * Who leads when a configuration is in force (Leader.getDesignatedLeader): the present leader if it stays where it is,
- * else the voter that has the most.
+ * Chooses the leader for a new configuration (Leader.getDesignatedLeader). The current leader stays if it remains a
+ * voter at the same address. Otherwise the voter with the highest acknowledged zxid is chosen.
  */
 export function designateLeader(
   next: Membership,
@@ -216,12 +221,15 @@ export function designateLeader(
   return best;
 }
 
-/** Who is in no configuration follows without a vote: neither joining nor leaving ends its epoch (QuorumPeer.updateLearnerType). */
+/**
+ * A server outside the configuration acts as a non-voting follower, so joining or leaving does not end its epoch
+ * (QuorumPeer.updateLearnerType).
+ */
 function roleIn({ members }: Membership, sid: bigint): MemberRole {
   return members.get(sid)?.role ?? 'participant';
 }
 
-/** A voter of both, at the same quorum address. */
+/** Returns whether the leader is a voter in both configurations and has the same quorum address in both. */
 function keepsLeader(previous: Membership, next: Membership, leader: bigint): boolean {
   const [before, after] = [previous, next].map(({ members, verifier }) =>
     verifier.isVoter(leader) ? members.get(leader) : undefined,

@@ -4,7 +4,7 @@ import { Leader } from '../replication/leader/leader.ts';
 import { designateLeader } from './configurations.ts';
 import type { PeerEpochParts } from './peer-epoch.ts';
 
-/** @param configText returns the configuration to send with NEWLEADER in the given epoch */
+/** @param configText Returns the configuration to send with NEWLEADER in the given epoch. */
 export function createLeader(
   { sid, stored, configurations, limits, settings }: PeerEpochParts,
   configText: (epoch: number) => string,

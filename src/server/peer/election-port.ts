@@ -1,20 +1,22 @@
-/** The port for elections, which another process may still hold for a moment (QuorumCnxManager.Listener). */
+/**
+ * Binds the election port with retries, because another process may still hold it briefly (QuorumCnxManager.Listener).
+ */
 
 import type { Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import type { ElectionNetwork } from './quorum-network.ts';
 
 export interface ElectionPort {
-  /** null: every address. */
+  /** The address to bind to, or null for all addresses. */
   readonly host: string | null;
   readonly port: number;
-  /** electionPortBindRetry: so often it is tried, a second apart; 0: without end. */
+  /** The number of bind attempts, one second apart (electionPortBindRetry), or 0 for no limit. */
   readonly attempts: number;
 }
 
 const BETWEEN_MS = 1_000;
 
-/** @throws ListenError when it is not free at the last try */
+/** @throws ListenError if the port is still in use at the last attempt. */
 export async function listenForElections(
   network: ElectionNetwork,
   { host, port, attempts }: ElectionPort,

@@ -1,4 +1,4 @@
-/** Connects the election state machine (`ElectionPeer`) to the election port and the clock, and reports its results. */
+/** Connects the election state machine to the election port and the clock, and reports its results. */
 
 import type { CancelTimer } from '../../core/base/clock.ts';
 import type { PeerConfig } from '../config/server-config.ts';
@@ -24,9 +24,9 @@ export interface ElectionRunnerDeps {
 export interface ElectionRunnerEvents {
   /** A notification carried a newer configuration. The handler must save it, because messages are sent next. */
   onAdopted(membership: Membership): void;
-  /** Another server is LOOKING while this one is not. */
+  /** Called when another server is in the LOOKING state while this server is not. */
   onLooking(sid: bigint): void;
-  /** That server has switched to a better candidate in the round that has already ended here. */
+  /** Called when a server switches to a better candidate in an election round that this server has already finished. */
   onVoteChanged(sid: bigint): void;
   onOutcome(outcome: Outcome): void;
 }
@@ -87,7 +87,7 @@ export class ElectionRunner {
     this.#machine.setEpoch(epoch);
   }
 
-  /** Takes a role without an election, after a reconfiguration that designated the leader. */
+  /** Assumes a role without an election, after a reconfiguration has designated the leader. */
   assume(state: number, leader: bigint, zxid: bigint): void {
     this.#machine.assume(state, leader, zxid);
   }

@@ -1,7 +1,4 @@
-/**
- * The part of zoo.cfg that makes a server a member of an ensemble (QuorumPeerConfig). In: the file's keys
- * and the text of myid. Out: who this server is among whom; null for a server standing alone.
- */
+/** Reads the parts of zoo.cfg and myid that make a server a member of an ensemble (QuorumPeerConfig). */
 
 import { ConfigError } from '../config/config-error.ts';
 import { parseProperties } from '../config/properties.ts';
@@ -13,39 +10,39 @@ import { isMembershipKey, parseMembership, withVersion, type Membership } from '
 
 export interface EnsembleConfig {
   readonly membership: Membership;
-  /** Ticks. */
+  /** Both `initLimit` and `syncLimit` are measured in ticks. */
   readonly initLimit: number;
   readonly syncLimit: number;
   readonly standaloneEnabled: boolean;
-  /** connectToLearnerMasterLimit: ticks to reach a leader; 0: initLimit. */
+  /** The number of ticks allowed for connecting to the leader (connectToLearnerMasterLimit). 0 means initLimit. */
   readonly connectLimit: number;
-  /** quorumListenOnAllIPs */
+  /** Whether the election and quorum ports listen on all addresses (quorumListenOnAllIPs). */
   readonly onAllAddresses: boolean;
 }
 
 export { isMembershipKey } from '../replication/quorum/membership.ts';
 
-/** Keys of zoo.cfg that are read here, and not by parseZooCfg. */
+/** Returns whether a zoo.cfg key is handled by this module instead of by `parseZooCfg`. */
 export function isEnsembleKey(key: string): boolean {
   return isMembershipKey(key) || key === 'dynamicConfigFile' || key === 'peerType';
 }
 
 const SID_MAX = 255n;
-/** Every address of the machine. */
+/** The host names that stand for all addresses of the machine. */
 const ANY_HOSTS = new Set(['0.0.0.0', '::']);
 
-/** What the file that dynamicConfigFile names holds, and the version that its name tells. */
+/** The contents of the file that dynamicConfigFile points to, and the version in its file name. */
 export interface DynamicConfig {
   readonly text: string;
   readonly version: bigint;
 }
 
 /**
- * Reads what is said of an ensemble.
+ * Reads the ensemble settings from the text of zoo.cfg.
  *
- * @param dynamic null: dynamicConfigFile names no file
- * @returns null when nothing is, or when the only server stands alone (standaloneEnabled)
- * @throws ConfigError naming the key and what is wrong
+ * @param dynamic The dynamic configuration file, or null if there is none.
+ * @returns The settings, or null if there are no members or the only member runs standalone (standaloneEnabled).
+ * @throws ConfigError with a message that names the key and the problem.
  */
 export function readEnsembleConfig(text: string, dynamic: DynamicConfig | null): EnsembleConfig | null {
   const entries = parseProperties(text);
@@ -75,17 +72,20 @@ export function readEnsembleConfig(text: string, dynamic: DynamicConfig | null):
 }
 
 /**
- * Reads the members alone, those of a configuration with one server too.
+ * Reads only the members, even if there is just one.
  *
- * @param dynamic null: dynamicConfigFile names no file
- * @returns null when there are none
- * @throws ConfigError naming the key and what is wrong
+ * @param dynamic The dynamic configuration file, or null if there is none.
+ * @returns The membership, or null if no members are configured.
+ * @throws ConfigError with a message that names the key and the problem.
  */
 export function readMembership(text: string, dynamic: DynamicConfig | null): Membership | null {
   return readMembers(parseProperties(text), dynamic);
 }
 
-/** With a dynamic file the members are there, and nothing else is, as in Apache's server (QuorumPeerConfig.parseProperties, parseDynamicConfig). */
+/**
+ * As in Apache's server, a dynamic file must contain all membership keys and no other keys
+ * (QuorumPeerConfig.parseProperties, parseDynamicConfig).
+ */
 function readMembers(entries: ReadonlyMap<string, string>, dynamic: DynamicConfig | null): Membership | null {
   const agreed = dynamic === null ? null : readAgreedFile(dynamic.text, dynamic.version);
   if (agreed !== null) return agreed;
@@ -112,10 +112,10 @@ function flagOf(entries: ReadonlyMap<string, string>, key: string, fallback: boo
 }
 
 /**
- * This server's place in the ensemble.
+ * Returns this server's id.
  *
- * @param myid the text of the file myid in dataDir
- * @throws ConfigError when it is no id, or that of no member
+ * @param myid The text of the myid file in dataDir.
+ * @throws ConfigError if the text is not a valid id, or if no member has that id.
  */
 export function readMyId(myid: string, { members }: Membership): bigint {
   const digits = myid.trim();
@@ -128,12 +128,11 @@ export function readMyId(myid: string, { members }: Membership): bigint {
 }
 
 /**
- * The configuration with this server's client addresses, in the clear and for TLS, from its own line, which counts where
- * it has them. zoo.cfg may say the same, or only the port of it; what says something else is refused
- * (QuorumPeerConfig.setupClientPort, setupSecureClientPort).
+ * Applies the plaintext and TLS client addresses from this server's `server.N` line. zoo.cfg may repeat an address or
+ * only its port, but must not contradict it (QuorumPeerConfig.setupClientPort, setupSecureClientPort).
  *
- * @param addressOf the address that a host has; the host itself where none is found
- * @throws ConfigError naming both
+ * @param resolveHost Returns a host's IP address, or the host name itself if it cannot be resolved.
+ * @throws ConfigError that names both conflicting settings.
  */
 export async function withClientOfLine(
   config: ZooCfg,
@@ -164,7 +163,7 @@ export async function withClientOfLine(
   };
 }
 
-/** What the server's own line says of its role counts; this key is only looked at. */
+/** Only validates peerType. The role in the server's own `server.N` line takes precedence. */
 function checkPeerType(text: string | undefined): void {
   const word = text?.trim().toLowerCase() ?? 'participant';
   if (word !== 'observer' && word !== 'participant')

@@ -1,6 +1,7 @@
 /**
- * The two epochs of a member on disk (QuorumPeer.loadDataBase, writeLongToFile): the one that it promised last, and
- * the one whose leader's history it has. Decimal texts without a line end, each written whole or not at all.
+ * Persists a member's two epochs (QuorumPeer.loadDataBase, writeLongToFile). acceptedEpoch is the last epoch that it
+ * promised to follow, and currentEpoch is the epoch of the leader whose history it has. Each file holds a decimal
+ * number without a newline and is written atomically.
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../core/base/text.ts';
@@ -11,11 +12,11 @@ import type { Storage } from '../log/storage.ts';
 const ACCEPTED = 'acceptedEpoch';
 const CURRENT = 'currentEpoch';
 /**
- * Beside a log whose newest transaction is of a later epoch than currentEpoch says: Apache's server takes the epoch
- * from here, and without it refuses to start.
+ * If the log has a newer epoch than currentEpoch, Apache's server reads the epoch from this file, and refuses to start
+ * without it.
  */
 const ANNOUNCED = 'currentEpoch.tmp';
-/** What was promised cannot be told from anything else, so nothing less helps. */
+/** A lost acceptedEpoch cannot be derived from other data, so a full resync is the only safe repair. */
 const COPY = 'Empty this server’s version-2 and let it copy the data from the others.';
 
 export class EpochFiles {
@@ -30,10 +31,11 @@ export class EpochFiles {
   }
 
   /**
-   * Reads both. A server that never was a member has neither: then the last transaction tells.
+   * Reads both epochs. A server that has never been a member has neither file, and uses the epoch of its last
+   * transaction.
    *
-   * @param lastZxid the last transaction in the log
-   * @throws StorageError when a file holds no number, or one that cannot be
+   * @param lastZxid The zxid of the last logged transaction.
+   * @throws StorageError if a file does not hold a number, or if the epochs are inconsistent.
    */
   static async open(storage: Storage, lastZxid: bigint): Promise<EpochFiles> {
     const names = new Set(await storage.list());
@@ -48,7 +50,7 @@ export class EpochFiles {
       );
     }
     const files = new EpochFiles(storage, accepted, current);
-    // The log is ahead of the file when the server stopped while it took over a leader's history.
+    // The log is ahead of the file if the server stopped while it was synchronizing with a leader.
     if (logged > current) await files.setCurrent(logged);
     else if (!names.has(CURRENT)) await files.setCurrent(current);
     if (files.current > files.accepted || !names.has(ACCEPTED))
@@ -67,7 +69,7 @@ export class EpochFiles {
     if ((await this.#storage.list()).includes(ANNOUNCED)) await this.#storage.remove(ANNOUNCED);
   }
 
-  /** Before the log gets its first transaction of an epoch that is not the current one yet. */
+  /** Records a newer epoch in currentEpoch.tmp. Call it before logging the first transaction of that epoch. */
   async announce(epoch: number): Promise<void> {
     if (epoch > this.current) await write(this.#storage, ANNOUNCED, epoch);
   }

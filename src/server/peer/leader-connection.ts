@@ -1,6 +1,6 @@
 /**
- * A learner's end of the connection to its leader. In: words to say, bytes. Out: bytes, words; a snapshot's word comes
- * out when the tree behind it is all there. Must hold: words come out in the order in which they were said.
+ * The learner's side of its connection to the leader. It encodes and decodes quorum messages and delivers them in
+ * order. A SNAP message is delivered only after the whole snapshot has arrived.
  */
 
 import { WireError } from '../../core/model/errors.ts';
@@ -15,9 +15,9 @@ import { ByteQueue } from './byte-queue.ts';
 import { learnerBytes, readLeaderMessage } from './quorum-packet-codec.ts';
 
 export interface LeaderConnectionEvents {
-  /** @param tree what came with a snapshot */
+  /** @param tree The database that came with a SNAP message, or null for other messages. */
   onMessage(message: LeaderMessage, tree: ZkDatabase | null): void;
-  /** Some of a tree has come. */
+  /** Called whenever part of a snapshot has arrived. */
   onProgress(): void;
   onClosed(reason: string): void;
 }
@@ -28,14 +28,14 @@ export class LeaderConnection implements SocketHandler {
   readonly #bufferMax: number;
   readonly #events: LeaderConnectionEvents;
   #decoder: QuorumPacketDecoder;
-  /** The bytes of a tree that is coming. */
+  /** The buffered bytes of the snapshot that is being received. */
   #tree: ByteQueue | null = null;
   #closed = false;
   #paused = false;
-  /** Why it is paused: the disk is at work, or more of a tree is here than was taken in. */
+  /** Reading pauses while disk work is pending, or while snapshot data arrives faster than it is parsed. */
   readonly #reasons = { disk: false, tree: false };
 
-  /** @param bufferMax the longest buffer in a packet, in bytes */
+  /** @param maxBufferBytes The maximum size of a buffer field in a packet. */
   constructor(socket: ClientSocket, newDatabase: () => ZkDatabase, bufferMax: number, events: LeaderConnectionEvents) {
     this.#socket = socket;
     this.#newDatabase = newDatabase;
@@ -48,7 +48,7 @@ export class LeaderConnection implements SocketHandler {
     if (!this.#closed) this.#socket.write(learnerBytes(message));
   }
 
-  /** While the disk is at work there is no point in hearing more. */
+  /** Pauses or resumes reading from the leader while the learner waits for the disk. */
   pause(paused: boolean): void {
     this.#pause('disk', paused);
   }
@@ -70,7 +70,7 @@ export class LeaderConnection implements SocketHandler {
   }
 
   onDrain(): void {
-    // Nothing waits for it: what a learner says is bounded by what its clients may have outstanding.
+    // No backpressure is needed, because the limit on outstanding client requests bounds a learner's output.
   }
 
   onClose(): void {

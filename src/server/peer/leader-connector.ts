@@ -1,21 +1,23 @@
 /**
- * The way to the server that is to be followed (Learner.LeaderConnector): a few tries, and a time for all of them. In:
- * who leads, the network. Out: a connection, or word that there is none. Must hold: a server that can not be reached
- * keeps nobody from looking for another leader for longer than connectTimeoutMs.
+ * Connects a learner to its leader, with a limited number of attempts and an overall deadline
+ * (Learner.LeaderConnector). An unreachable leader delays the next election by at most connectTimeoutMs.
  */
 
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
 import type { ObserverMasterPlace } from './observer-masters.ts';
 import type { PeerEpochParts } from './peer-epoch.ts';
 
-/** A leader elected at the same moment listens a few ms later: the first tries follow soon. */
+/** A newly elected leader starts listening a few milliseconds later, so the first retries come quickly. */
 const EARLY_RETRIES_MS = [5, 10, 20, 40] as const;
-/** Apache's five, the early ones, and for a leader of Apache's, which decides 200 ms after this server may have (FastLeaderElection.finalizeWait). */
+/**
+ * Apache's five attempts, plus the early retries, plus three for an Apache leader, which may finish the election 200 ms
+ * after this server (FastLeaderElection.finalizeWait).
+ */
 const CONNECT_TRIES = 5 + EARLY_RETRIES_MS.length + 3;
 
 export interface LeaderConnectorEvents {
   onOpen(socket: ClientSocket): SocketHandler;
-  /** There is no connection, and no further try. @param reason one clause */
+  /** Called when all attempts have failed, with a short description of the reason. */
   onFail(reason: string): void;
 }
 
@@ -41,19 +43,19 @@ export class LeaderConnector {
     this.#events = events;
   }
 
-  /** The server that is called: not the leader where an observer goes to a follower. */
+  /** The id of the server to connect to. For an observer, this may be an observer master instead of the leader. */
   get master(): bigint {
     return this.#master;
   }
 
-  /** Begins, with all the time there is. */
+  /** Starts connecting with a fresh deadline. */
   begin(): void {
     const { clock, connectTimeoutMs } = this.#parts;
     this.#deadlineMs = clock.monotonicMs() + connectTimeoutMs;
     this.#try(1);
   }
 
-  /** No further try. A connection that comes all the same is for `onOpen` to close. */
+  /** Stops retrying. If a pending attempt still succeeds, `onOpen` must close the connection. */
   stop(): void {
     this.#over = true;
   }
@@ -89,7 +91,9 @@ export class LeaderConnector {
     else clock.after(pauseMs, () => this.#try(attempt + 1));
   }
 
-  /** The leader, or for an observer the next of those who take observers (QuorumPeer.findLearnerMaster). */
+  /**
+   * Returns the leader's address or, for an observer, that of the next observer master (QuorumPeer.findLearnerMaster).
+   */
   #place(): ObserverMasterPlace | null {
     const {
       configurations: { current, lastSeen },

@@ -1,6 +1,6 @@
 /**
- * An epoch as leader (Leader.lead): carries out what the leader's machine wants, on the disk, on the connections to the learners, and
- * for this server's own clients.
+ * Runs one epoch as the leader (Leader.lead). It applies the effects of the leader state machine to the disk, to the
+ * learner connections and to this server's clients.
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
@@ -44,14 +44,14 @@ export class LeaderEpoch implements PeerEpoch {
   #sessions: LeaderSessions | null = null;
   #cancelTick: CancelTimer = () => undefined;
   #tasks: Promise<void> = Promise.resolve();
-  /** When it began to wait for followers. */
+  /** The time at which this leader started waiting for followers. */
   #startedMs: number | null = null;
   #successor: Designated | null = null;
   readonly #due: LeaderEffects[] = [];
   #performing = false;
   #over = false;
 
-  /** @param voters who elected this server */
+  /** @param voters The servers that elected this server. */
   constructor(parts: PeerEpochParts, voters: ReadonlySet<bigint> = NOBODY) {
     this.#parts = parts;
     this.#voters = new Set(voters);
@@ -91,7 +91,7 @@ export class LeaderEpoch implements PeerEpoch {
     this.#step({ kind: 'durable', zxid });
   }
 
-  /** It may have changed its mind, and this server would wait for it in vain (Leader.reportLookingSid). */
+  /** Stops waiting for a voter that is LOOKING again and may never connect (Leader.reportLookingSid). */
   looking(sid: bigint): void {
     const { epochWaitMs } = this.#parts.settings.election;
     const startedMs = this.#startedMs;
@@ -101,7 +101,7 @@ export class LeaderEpoch implements PeerEpoch {
     this.stop(`server ${sid} elected this one and looks for a leader again`);
   }
 
-  /** A latecomer can win a voter in the moment in which this server decides. Apache's then waits out initLimit, alone. */
+  /** Gives up if voters switch to a late candidate. Apache's leader would wait alone until initLimit expires. */
   turned(sid: bigint): void {
     if (this.#machine.epoch !== null || !this.#voters.delete(sid)) return;
     if (!this.#parts.configurations.current.verifier.hasQuorum(this.#voters))
@@ -118,7 +118,7 @@ export class LeaderEpoch implements PeerEpoch {
     void this.#windDown(reason, designated);
   }
 
-  /** What was proposed is in the log, so it is part of this server's history, committed or not. */
+  /** Logged proposals are part of this server's history, so they are applied even if they were not committed. */
   async #windDown(reason: string, designated: Designated | null): Promise<void> {
     const { stored, events } = this.#parts;
     try {
@@ -164,7 +164,7 @@ export class LeaderEpoch implements PeerEpoch {
     this.#handOver();
   }
 
-  /** Ends when all learners have gone to the one who leads from now on. */
+  /** Ends the epoch once all learners have left for the designated leader. */
   #handOver(): void {
     if (this.#successor !== null && this.#handlers.learners === 0)
       this.stop('another server leads from now on', this.#successor);
@@ -181,7 +181,7 @@ export class LeaderEpoch implements PeerEpoch {
     });
   }
 
-  /** What an effect gives rise to comes behind all effects of the step that it belongs to. */
+  /** Effects are queued, so those of a nested step run after all effects of the current step. */
   #step(input: LeaderInput): void {
     if (this.#over) return;
     const wanted = this.#machine.step(input);
@@ -214,7 +214,7 @@ export class LeaderEpoch implements PeerEpoch {
   #apply(txn: Transaction): void {
     const { stats, clock } = this.#parts;
     const role = this.#role;
-    // What changes the configuration is counted by nobody (Leader.tryToCommit).
+    // Reconfigurations are not counted in these metrics (Leader.tryToCommit).
     if (txn.body.type !== Op.reconfig) {
       stats.count('commit_count');
       stats.since('quorum_ack_latency', txn.header, clock.wallMs());
@@ -247,7 +247,7 @@ export class LeaderEpoch implements PeerEpoch {
     }
   }
 
-  /** The first leader of all gives the configuration its version (ZOOKEEPER-1783), whether or not anybody follows it. */
+  /** The very first leader assigns the initial configuration version, even without followers (ZOOKEEPER-1783). */
   #giveFirstVersion(epoch: number): void {
     const { configurations } = this.#parts;
     const { lastSeen } = configurations;
@@ -257,12 +257,12 @@ export class LeaderEpoch implements PeerEpoch {
   #configText(epoch: number): string {
     const { configurations } = this.#parts;
     this.#giveFirstVersion(epoch);
-    // One that is being introduced comes into force with the epoch; later on it must not before it is committed.
+    // A pending configuration is activated when the epoch starts. After that, it must be committed first.
     const inForce = this.#serving !== null && configurations.current.version !== 0n;
     return formatMembership(inForce ? configurations.current : configurations.lastSeen);
   }
 
-  /** A leader that is not to lead any more commits nothing; its learners leave it, and then it ends. */
+  /** A replaced leader commits nothing more. Its epoch ends once its learners have disconnected. */
   #activate({ header: { zxid } }: Transaction, designated: bigint): void {
     const { configurations, sid, events } = this.#parts;
     configurations.activate(configurations.lastSeen, sid, sid, designated);
@@ -350,7 +350,7 @@ export class LeaderEpoch implements PeerEpoch {
     return true;
   }
 
-  /** One after the other: the disk's work has an order. */
+  /** Runs disk tasks sequentially, because their order matters. */
   #run(task: Task): void {
     this.#tasks = this.#tasks.then(async () => {
       if (this.#over) return;

@@ -30,7 +30,7 @@ export class LeaderMetrics {
     this.#sizes = { last: bytes, min: min < 0 ? bytes : Math.min(min, bytes), max: Math.max(max, bytes) };
   }
 
-  /** @param verifier the active configuration, which determines the followers that vote */
+  /** @param verifier The active configuration, which determines the followers that vote. */
   view(verifier: QuorumRule): LeadingView {
     const { learners, pendingSyncs } = this.#leader;
     const serving = learners.filter((learner) => learner.serving);

@@ -1,6 +1,6 @@
 /**
- * An epoch with another leader (Follower, Observer): carries out what the learner's machine wants, on the disk, on the connection to the
- * leader, and for this server's own clients.
+ * Runs one epoch as a follower or observer (Follower, Observer). It applies the effects of the learner state machine to
+ * the disk, to the leader connection and to this server's clients.
  */
 
 import type { CancelTimer } from '../../core/base/clock.ts';
@@ -28,8 +28,8 @@ import { ObserverMasterPort } from './observer-master-port.ts';
 import type { Designated, PeerEpoch, PeerEpochParts } from './peer-epoch.ts';
 
 /**
- * What is the leader's transaction must be taken in whatever its length: it is in the leader's log already, and a learner
- * that refuses it refuses it for ever (ZOOKEEPER-4306).
+ * A learner must accept a transaction of any size from the leader. It is already in the leader's log, so a learner that
+ * rejected it could never rejoin (ZOOKEEPER-4306).
  */
 const LEADER_PACKET_BYTES_MAX = 256 * 1024 * 1024;
 
@@ -39,17 +39,17 @@ export class LearnerEpoch implements PeerEpoch {
   #machine: Learner;
   readonly #observer: boolean;
   readonly #revalidating = new Map<bigint, ((valid: boolean) => void)[]>();
-  /** Who was asked to answer next, oldest first: an observer of this follower's, or a client of this server's (null). */
+  /** The origin of each pending sync request, oldest first: an observer's link, or null for a local client. */
   readonly #syncs: (LinkId | null)[] = [];
   #observers: ObserverMasterPort | null = null;
   readonly #connector: LeaderConnector;
   #connection: LeaderConnection | null = null;
-  /** When it promised the epoch, and what it lacks began to come. */
+  /** The time at which this learner acknowledged the epoch and synchronization began. */
   #syncingSinceMs = 0;
   #received: ZkDatabase | null = null;
-  /** What the leader wanted cut off cannot be. */
+  /** Set when the leader's TRUNC cannot be applied, so that a full snapshot is needed. */
   #wantsTree = false;
-  /** What came with NEWLEADER, to be in force when clients are served. */
+  /** The configuration from NEWLEADER, which is activated when serving starts. */
   #newConfig: Membership | null = null;
   #sessions: LearnerSessions | null = null;
   #serving: ZooKeeperServer | null = null;
@@ -76,7 +76,7 @@ export class LearnerEpoch implements PeerEpoch {
       sid,
       wantsTree: this.#wantsTree,
       observer: this.#observer,
-      // Not the one last seen: a server that was elected and never led has seen one that nobody else knows.
+      // Do not send the last seen version. If this server was elected but never led, no other server knows it.
       configVersion: configurations.current.version,
       acceptedEpoch: stored.epochs.accepted,
       currentEpoch: stored.epochs.current,
@@ -112,7 +112,7 @@ export class LearnerEpoch implements PeerEpoch {
     void this.#windDown(observers, reason, designated);
   }
 
-  /** What is in the log is part of this server's history, committed or not. */
+  /** Logged proposals are part of this server's history, so they are applied even if they were not committed. */
   async #windDown(observers: Promise<void>, reason: string, designated: Designated | null): Promise<void> {
     const { stored, events } = this.#parts;
     try {
@@ -144,7 +144,7 @@ export class LearnerEpoch implements PeerEpoch {
     return link;
   }
 
-  /** What a learner that serves is told; not what brings it there, and no change of the configuration (Follower, Observer: processPacket). */
+  /** Counts messages received while serving, except reconfigurations (processPacket in Follower and Observer). */
   #count(message: LeaderMessage): void {
     const { stats, clock } = this.#parts;
     if (message.kind === 'proposal') {
@@ -198,7 +198,7 @@ export class LearnerEpoch implements PeerEpoch {
     }
     stored.committed.add(step.txn);
     this.#serving.perform({ persist: [], send: [], apply: [this.#role.committed(step.txn)], answer: [] });
-    // Of a reconfiguration observers are told who leads from then on, which comes with its activation.
+    // A reconfiguration is sent to observers on activation, when the designated leader is known.
     if (step.txn.body.type !== Op.reconfig) this.#observers?.committed(step.txn, null);
   }
 
@@ -245,7 +245,7 @@ export class LearnerEpoch implements PeerEpoch {
     return body.type === Op.reconfig && body.data !== null ? this.#see(decodeUtf8(body.data)) : null;
   }
 
-  /** @param designated null: who leads is for an election to say */
+  /** @param designated The next leader, or null if an election decides. */
   #activate(next: Membership | null, designated: Designated | null): boolean {
     const { configurations, sid, events } = this.#parts;
     if (next === null) return false;
@@ -259,7 +259,7 @@ export class LearnerEpoch implements PeerEpoch {
     const { sid, clock, stored, events, limits, stats, configurations } = this.#parts;
     if (this.#activate(this.#newConfig, null)) return;
     stats.add(this.#observer ? 'observer_sync_time' : 'follower_sync_time', this.#nowMs() - this.#syncingSinceMs);
-    // All that the leader applied while it sent its tree, it said before it heard that the tree is here.
+    // All transactions that the leader applied while it sent the snapshot have arrived by now.
     stored.database.setBetween(false);
     const parts = this.#parts.servingParts(this.#leader, { leading: () => null, learning: () => this.#learning() });
     const local = parts.config.localSessionsEnabled ? new LocalSessions(limits.tickMs, clock.monotonicMs()) : null;
@@ -310,7 +310,7 @@ export class LearnerEpoch implements PeerEpoch {
     };
   }
 
-  /** @param link of the observer whose client asks; null: a client of this server's */
+  /** @param link The observer that forwarded the request, or null for a local client. */
   #forward(link: LinkId | null, request: ForwardedRequest): void {
     if (request.type === Op.sync) this.#syncs.push(link);
     this.#step({ kind: 'forward', request });
@@ -330,7 +330,7 @@ export class LearnerEpoch implements PeerEpoch {
     answer?.(valid);
   }
 
-  /** One after the other: the disk's work has an order. */
+  /** Runs disk tasks sequentially, because their order matters. */
   #run(task: Task): void {
     this.#tasks = this.#tasks.then(async () => {
       if (this.#over) return;
@@ -346,7 +346,7 @@ export class LearnerEpoch implements PeerEpoch {
     this.#tasks.catch((error: unknown) => this.#parts.events.onFailure(error));
   }
 
-  /** @returns false when it cannot be done, and nothing is changed */
+  /** @returns False if the task is impossible, in which case nothing has changed. */
   async #work(task: Task): Promise<boolean> {
     const { stored } = this.#parts;
     switch (task.kind) {
@@ -370,7 +370,7 @@ export class LearnerEpoch implements PeerEpoch {
     }
   }
 
-  /** Begins anew with the same leader. What is here stays until its tree has come whole: it may be what a quorum rests on. */
+  /** Reconnects for a SNAP sync. The local data is kept until it completes, because a quorum may depend on it. */
   #askForTree(): void {
     if (this.#over) return;
     if (this.#wantsTree) {

@@ -1,6 +1,6 @@
 /**
- * The leader's end of the connection to one learner. In: words to say, bytes. Out: bytes, words. Must hold: what is
- * said leaves in the order in which it was said, a snapshot's tree right behind its word.
+ * The leader's side of its connection to one learner. Messages are sent in order, and the snapshot data directly
+ * follows its SNAP message.
  */
 
 import { WireError } from '../../core/model/errors.ts';
@@ -12,15 +12,17 @@ import type { ZkDatabase } from '../tree/zk-database.ts';
 import type { LearnerSyncStats, SyncWay } from './learner-sync-stats.ts';
 import { leaderBytes, readLearnerMessage, signatureBytes } from './quorum-packet-codec.ts';
 
-/** This much of a tree is serialized in one step, at one zxid. The rest of a larger tree is read while it changes. */
+/**
+ * This much of a snapshot is serialized in one step, at one zxid. The rest of a larger tree is read while it changes.
+ */
 const READ_AHEAD_BYTES = 64 * 1024 * 1024;
 /**
- * The socket receives a tree in batches of this size. It reports progress only when a whole batch has been sent, and
- * the leader drops a learner that shows no progress for initLimit + syncLimit ticks.
+ * A snapshot is written to the socket in batches of this size. The socket reports progress only when a whole batch has
+ * been sent, and the leader drops a learner that shows no progress for initLimit + syncLimit ticks.
  */
 const BATCH_BYTES = 4 * 1024 * 1024;
 
-/** Yields all chunks, after taking the first `bytesMax` bytes from the source in one step. */
+/** Yields all chunks, after taking the first `maxBytes` bytes from the source in one step. */
 function* readAhead(chunks: IterableIterator<Uint8Array>, bytesMax: number): Iterator<Uint8Array> {
   const ready: Uint8Array[] = [];
   for (let bytes = 0; bytes < bytesMax;) {
@@ -33,21 +35,21 @@ function* readAhead(chunks: IterableIterator<Uint8Array>, bytesMax: number): Ite
   yield* chunks;
 }
 
-/** What went over a connection, as administration shows it. */
+/** The traffic counters of a learner connection, which the admin commands report. */
 export interface LinkCounts {
   packetsReceived: number;
   packetsSent: number;
   requests: number;
-  /** The last that the learner was told; -1 before the first. */
+  /** The last zxid that was sent to the learner, or -1 if none has been sent. */
   lastZxid: bigint;
 }
 
 const nothingYet = (): LinkCounts => ({ packetsReceived: 0, packetsSent: 0, requests: 0, lastZxid: -1n });
 
 export interface LearnerHandlerOptions {
-  /** The longest buffer in a packet, in bytes. */
+  /** The maximum size in bytes of a buffer field in a packet. */
   readonly bufferMax: number;
-  /** When it came, in milliseconds since 1970. */
+  /** The time at which the connection was established, in milliseconds since the Unix epoch. */
   readonly establishedMs: number;
   readonly syncStats: LearnerSyncStats;
 }
@@ -62,7 +64,7 @@ export class LearnerHandler implements SocketHandler {
   readonly #database: () => ZkDatabase;
   readonly #events: LearnerHandlerEvents;
   readonly #decoder: QuorumPacketDecoder;
-  /** The rest of a tree that is on its way, and what has to wait for its end. */
+  /** The remaining chunks of the snapshot that is being sent. Other messages are deferred until it is complete. */
   #tree: Iterator<Uint8Array> | null = null;
   #behind: LeaderMessage[] = [];
   #release: () => void = () => undefined;
@@ -71,7 +73,7 @@ export class LearnerHandler implements SocketHandler {
   #bufferedBytes = 0;
   #counts = nothingYet();
   readonly #syncStats: LearnerSyncStats;
-  /** How the learner is being brought up to date; null before that, and when it has acknowledged it. */
+  /** The kind of synchronization in progress, or null before it starts and after the learner acknowledges it. */
   #syncing: SyncWay | null = null;
   readonly establishedMs: number;
 
@@ -93,7 +95,7 @@ export class LearnerHandler implements SocketHandler {
     return `${this.#socket.remoteAddress}:${this.#socket.remotePort}`;
   }
 
-  /** Whether the learner took in some of what waits for it since this was asked last. */
+  /** Returns whether any pending output has been sent to the learner since the last call. */
   hasMoved(): boolean {
     const { bufferedBytes } = this.#socket;
     const moved = this.#drained || bufferedBytes < this.#bufferedBytes;
@@ -106,7 +108,7 @@ export class LearnerHandler implements SocketHandler {
     return this.#counts;
   }
 
-  /** Said and not gone yet: words behind a tree, and bytes. */
+  /** The unsent output: messages that wait for the snapshot to finish, and bytes in the socket's buffer. */
   get queued(): { readonly packets: number; readonly bytes: number } {
     return { packets: this.#behind.length, bytes: this.#socket.bufferedBytes };
   }

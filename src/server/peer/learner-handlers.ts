@@ -1,6 +1,6 @@
 /**
- * The connections that learners have to this server (Leader.LearnerCnxAcceptor, ObserverMaster). In: sockets, ticks.
- * Out: learners' words by connection. Must hold: who connects and says nothing does not stay, and keeps nobody else out.
+ * Accepts and tracks the connections from learners (Leader.LearnerCnxAcceptor, ObserverMaster). A connection that sends
+ * nothing is closed after a timeout, and cannot block other learners.
  */
 
 import type { Logger } from '../../core/base/logger.ts';
@@ -9,20 +9,20 @@ import type { LeaderMessage, LearnerMessage, LinkId } from '../replication/messa
 import type { ZkDatabase } from '../tree/zk-database.ts';
 import { LearnerHandler, type LearnerHandlerOptions } from './learner-handler.ts';
 
-/** So many may be connected at once that have said nothing yet. */
+/** The maximum number of open connections that have not sent a message yet. */
 export const SILENT_MAX = 64;
 
 export interface LearnerHandlersParts extends Pick<LearnerHandlerOptions, 'bufferMax' | 'syncStats'> {
   readonly clock: { wallMs(): number; monotonicMs(): number };
   readonly logger: Logger;
   readonly database: () => ZkDatabase;
-  /** How long a caller may say nothing, in ms: initLimit ticks. */
+  /** How long a new connection may wait before it sends its first message. This is initLimit ticks. */
   readonly silenceMs: number;
 }
 
 export interface LearnerHandlersEvents {
   onMessage(link: LinkId, message: LearnerMessage): void;
-  /** It has ended, not by a `close` of ours. */
+  /** Called when a connection ends, unless this server closed it with `close`. */
   onClosed(link: LinkId): void;
 }
 
@@ -30,7 +30,7 @@ export class LearnerHandlers {
   readonly #parts: LearnerHandlersParts;
   readonly #events: LearnerHandlersEvents;
   readonly #handlers = new Map<LinkId, LearnerHandler>();
-  /** Who has said nothing yet, the oldest first, with the time when it is sent away. */
+  /** The connections that have not sent a message yet, oldest first, with the deadline of each. */
   readonly #silent = new Map<LinkId, number>();
   #next: LinkId = 1;
 
@@ -39,7 +39,7 @@ export class LearnerHandlers {
     this.#events = events;
   }
 
-  /** How many are there that have said something. */
+  /** The number of connections that have sent at least one message. */
   get learners(): number {
     return this.#handlers.size - this.#silent.size;
   }
@@ -48,7 +48,7 @@ export class LearnerHandlers {
     return this.#handlers.get(link);
   }
 
-  /** Somebody has connected. Where too many are silent, the one that has been so for the longest makes way. */
+  /** Accepts a connection. If too many connections are silent, the oldest silent one is closed. */
   accept(socket: ClientSocket): SocketHandler {
     const { bufferMax, syncStats, clock, logger, database, silenceMs } = this.#parts;
     const link = this.#next++;
@@ -88,7 +88,11 @@ export class LearnerHandlers {
     for (const link of [...this.#handlers.keys()]) this.close(link);
   }
 
-  /** Sends those away who were silent for too long. @returns whose connections took in some of what waits for them since the last time */
+  /**
+   * Closes the connections that have been silent for too long.
+   *
+   * @returns The links that have made progress on their pending output since the last tick.
+   */
   tick(): LinkId[] {
     const nowMs = this.#parts.clock.monotonicMs();
     for (const [link, dueMs] of this.#silent) if (nowMs >= dueMs) this.close(link);

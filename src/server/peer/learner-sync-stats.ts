@@ -1,11 +1,11 @@
 /**
- * Counts how learners are brought up to date, and how many at one time (LearnerHandler.run, LearnerSyncThrottler). A
- * leader has one for its epoch, and so has a follower that takes observers.
+ * Counts learner synchronizations by kind, and how many run concurrently (LearnerHandler.run, LearnerSyncThrottler). A
+ * leader and an observer master each keep one instance per epoch.
  */
 
 import type { ServerStats } from '../processors/stats.ts';
 
-/** By a tree, or by what is missing in the log, with or without a cut. */
+/** `snap` sends a full snapshot. `diff` sends the missing transactions, with or without a preceding TRUNC. */
 export type SyncWay = 'snap' | 'diff';
 
 export class LearnerSyncStats {
@@ -16,30 +16,30 @@ export class LearnerSyncStats {
     this.#stats = stats;
   }
 
-  /** A learner begins to be brought up to date: `diff_count`, `inflight_diff_count`, `inflight_snap_count`. */
+  /** Records the start of a sync in `diff_count`, `inflight_diff_count` and `inflight_snap_count`. */
   begun(way: SyncWay): void {
     this.#underWay[way]++;
     this.#note(way);
     if (way === 'diff') this.#stats.count('diff_count');
   }
 
-  /** A tree is all on its way, or given up: `snap_count`. */
+  /** Increments `snap_count` when a snapshot has been written completely or abandoned. */
   treeSent(): void {
     this.#stats.count('snap_count');
   }
 
-  /** The learner has acknowledged it. */
+  /** Records that the learner has acknowledged the sync. */
   acknowledged(way: SyncWay): void {
     this.#underWay[way]--;
     this.#note(way);
   }
 
-  /** The learner went away before. */
+  /** Records that the learner disconnected before it acknowledged the sync. */
   left(way: SyncWay): void {
     this.#underWay[way]--;
   }
 
-  /** A learner asks whether a session is alive: `revalidate_count`. */
+  /** Increments `revalidate_count` when a learner asks whether a session is still alive. */
   revalidates(): void {
     this.#stats.count('revalidate_count');
   }

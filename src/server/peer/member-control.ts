@@ -1,4 +1,4 @@
-/** What the AdminServer may do to a member. */
+/** Implements the AdminServer's operations for an ensemble member. */
 
 import { UsageError } from '../../core/model/errors.ts';
 import type { AdminControl } from '../admin/admin-control.ts';
@@ -6,7 +6,7 @@ import type { AdminView } from '../admin/admin-view.ts';
 import type { ServerEnvironment } from '../environment.ts';
 import type { StoredDatabase } from './stored-database.ts';
 
-/** @param view the server as it is now; null while it serves nobody */
+/** @param view Returns the server's current view, or null while it is not serving. */
 export function memberControl(
   { clock, logger, snapshots }: ServerEnvironment,
   stored: StoredDatabase,
@@ -22,7 +22,7 @@ export function memberControl(
       const { name, zxid } = await stored.namedSnapshot();
       return { zxid, bytes: await snapshots.size(name), read: () => snapshots.stream(name) };
     },
-    // A state that one member took over would not be the others'.
+    // Restoring a single member would make its state diverge from the rest of the ensemble.
     restore: () => Promise.reject(new UsageError('Unsupported', 'a member of an ensemble cannot be restored alone')),
   };
 }

@@ -1,4 +1,4 @@
-/** A member as administration shows it. */
+/** Builds the view of an ensemble member that the admin commands report. */
 
 import type { EnsembleView, LeadingView, LearningView, MemberView } from '../admin/ensemble-view.ts';
 import { formatMembership, type Membership } from '../replication/quorum/membership.ts';
@@ -9,7 +9,7 @@ export interface EnsembleFacts {
   readonly initLimit: number;
   readonly syncLimit: number;
   readonly membership: Membership;
-  /** Where its clients find it, as host:port; used where its line does not say it. */
+  /** This server's client address as host:port. It is used if its `server.N` line has none. */
   readonly clientAddress: string;
   readonly leader: bigint;
   readonly leading: LeadingView | null;

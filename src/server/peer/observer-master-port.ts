@@ -1,6 +1,6 @@
 /**
- * The port on which a follower takes observers (observerMasterPort; ObserverMaster): carries out what its machine
- * wants, and hands on to the leader what the observers' clients ask.
+ * The port on which a follower serves observers (observerMasterPort, ObserverMaster). It applies the effects of the
+ * observer master state machine, and forwards the observers' requests to the leader.
  */
 
 import type { CancelTimer } from '../../core/base/clock.ts';
@@ -14,9 +14,9 @@ import { LearnerHandlers } from './learner-handlers.ts';
 import { LearnerSyncStats } from './learner-sync-stats.ts';
 import type { PeerEpochParts } from './peer-epoch.ts';
 
-/** The way from observers to the leader. */
+/** Forwards requests from observers to the leader. */
 export interface ObserverRequests {
-  /** @param link whose client asks */
+  /** @param link The connection of the observer whose client sent the request. */
   forward(link: LinkId, request: ForwardedRequest): void;
   revalidate(sessionId: bigint, timeoutMs: number, answer: (valid: boolean) => void): void;
   touch(sessionId: bigint, timeoutMs: number): void;
@@ -64,12 +64,12 @@ export class ObserverMasterPort {
     });
   }
 
-  /** Observers that are in step. */
+  /** The number of synchronized observers. */
   get synced(): number {
     return this.#machine.synced;
   }
 
-  /** Begins to take observers. A port that cannot be listened on is told of; this server follows all the same. */
+  /** Starts accepting observers. If the port cannot be opened, the error is logged and this server keeps following. */
   open(port: number): void {
     const { sid, configurations, network, onAllAddresses, logger } = this.#parts;
     const host = onAllAddresses ? null : (configurations.current.members.get(sid)?.addresses[0]?.host ?? null);
@@ -82,17 +82,21 @@ export class ObserverMasterPort {
     this.#armTick();
   }
 
-  /** A transaction is applied here. @param designatedLeader of a reconfiguration; null for everything else */
+  /**
+   * Forwards a transaction that this server has applied to the observers.
+   *
+   * @param designatedLeader The next leader if this is a reconfiguration, and null otherwise.
+   */
   committed(txn: Transaction, designatedLeader: bigint | null): void {
     this.#step({ kind: 'committed', txn, designatedLeader });
   }
 
-  /** The leader has answered a sync that was forwarded for this observer. */
+  /** Relays the leader's reply to a sync request that was forwarded for this observer. */
   synchronised(link: LinkId): void {
     this.#step({ kind: 'synced', link });
   }
 
-  /** Sends the observers away; they look for another server. */
+  /** Closes the port and disconnects the observers, which then look for another server. */
   async close(): Promise<void> {
     this.#over = true;
     this.#cancelTick();
@@ -130,14 +134,15 @@ export class ObserverMasterPort {
     else if (event.kind === 'revalidate') {
       const { link, sessionId, timeoutMs } = event;
       this.#toLeader.revalidate(sessionId, timeoutMs, (valid) => {
-        // To be counted as the leader counts it: whoever comes back is there (ObserverMaster.revalidateLearnerSession).
+        // Like the leader, treat a successful revalidation as session activity
+        // (ObserverMaster.revalidateLearnerSession).
         if (valid) this.#toLeader.touch(sessionId, timeoutMs);
         this.#step({ kind: 'revalidated', link, sessionId, valid });
       });
     }
   }
 
-  /** One after the other, as all work of the disk. */
+  /** Runs log reads sequentially, like all other disk tasks. */
   #run(task: Task): void {
     if (task.kind !== 'readLog') return;
     this.#tasks = this.#tasks.then(async () => {

@@ -1,6 +1,6 @@
 /**
- * Where an observer finds servers that take observers (QuorumPeer.findLearnerMaster): every voter, at one port that is
- * the same for all, in a random order, one after the other.
+ * Selects the server that an observer connects to (QuorumPeer.findLearnerMaster). It cycles through all voters in
+ * random order. They all use the same observerMasterPort.
  */
 
 import { shuffled, type Random } from '../../core/base/random.ts';
@@ -19,15 +19,15 @@ export class ObserverMasters {
   #order: readonly ObserverMasterPlace[] = [];
   #next = 0;
 
-  /** @param port observerMasterPort */
+  /** @param port The value of observerMasterPort. */
   constructor(port: number, random: Random) {
     this.#port = port;
     this.#random = random;
   }
 
   /**
-   * The next one to try. A leader takes no observers on that port, so it is passed over, which Apache's server does
-   * only after it has tried.
+   * Returns the next server to try. The leader is skipped because it does not listen on that port. (Apache's server
+   * tries the leader too.)
    */
   next(membership: Membership, leader: bigint): ObserverMasterPlace | null {
     if (membership !== this.#of) this.#shuffle(membership);

@@ -1,4 +1,4 @@
-/** What the epochs of a member have in common: what each is given, and how it ends. */
+/** The interfaces that leader and learner epochs share: their dependencies, their events and their lifecycle. */
 
 import type { Logger } from '../../core/base/logger.ts';
 import type { EventSink } from '../../core/model/server-events.ts';
@@ -12,33 +12,35 @@ import type { ObserverMasters } from './observer-masters.ts';
 import type { ZooKeeperServer, ZooKeeperServerParts } from '../zookeeper-server.ts';
 import type { StoredDatabase } from './stored-database.ts';
 
-/** Limits of zoo.cfg, in ticks but for the tick. */
+/** The time limits from zoo.cfg. `initLimit` and `syncLimit` are measured in ticks. */
 export interface PeerEpochLimits {
   readonly tickMs: number;
   readonly initLimit: number;
   readonly syncLimit: number;
 }
 
-/** Who leads after a reconfiguration, without an election. */
+/** The server that a reconfiguration has chosen as the next leader, without an election. */
 export interface Designated {
   readonly leader: bigint;
   readonly zxid: bigint;
 }
 
-/** What administration may see of an epoch; null for what it is not. */
+/** The epoch's state for admin commands. Each function returns null if this server does not have that role. */
 export interface EpochView {
   readonly leading: () => LeadingView | null;
   readonly learning: () => LearningView | null;
 }
 
 export interface PeerEpochEvents {
-  /** The epoch is this server's; clients are served. */
+  /** Called when the epoch is established and this server starts serving clients. */
   onServing(epoch: number): void;
-  /** Another configuration is in force. */
+  /** Called when a new configuration becomes active. */
   onReconfigured(): void;
-  /** Everything is taken back and the disk has all: a leader is to be looked for, unless one is designated. */
+  /**
+   * Called when the epoch has shut down and all its data is on disk. An election follows unless a leader is designated.
+   */
   onEnded(reason: string, designated: Designated | null): void;
-  /** The disk failed: this server must stop. */
+  /** Called when the disk fails. The server must then stop. */
   onFailure(error: unknown): void;
 }
 
@@ -53,33 +55,33 @@ export interface PeerEpochParts {
   readonly configurations: Configurations;
   readonly limits: PeerEpochLimits;
   readonly settings: MemberSettings;
-  /** connectToLearnerMasterLimit: ms to reach a leader. */
+  /** The time allowed for connecting to the leader (connectToLearnerMasterLimit). */
   readonly connectTimeoutMs: number;
-  /** observer.reconnectDelayMs: ms to wait before that. */
+  /** The delay before connecting to the leader (observer.reconnectDelayMs). */
   readonly connectDelayMs: number;
-  /** quorumListenOnAllIPs: the leader port is on every address, not only on this server's own. */
+  /** Whether the quorum port listens on all addresses instead of only this server's own (quorumListenOnAllIPs). */
   readonly onAllAddresses: boolean;
-  /** The longest buffer in a packet of the leader port, in bytes. */
+  /** The maximum size in bytes of a buffer field in a quorum packet. */
   readonly packetBytesMax: number;
-  /** Where a follower takes observers; null where it does not. */
+  /** The port on which a follower serves observers, or null if it does not serve them. */
   readonly observerMasterPort: number | null;
-  /** Whom an observer goes to in the leader's place; null where it goes to the leader. */
+  /** Selects the follower that an observer connects to, or null if observers connect to the leader. */
   readonly observerMasters: ObserverMasters | null;
-  /** Made anew, since the tree may have been replaced since the last epoch. */
+  /** Creates fresh server dependencies, because the database may have been replaced since the last epoch. */
   servingParts(leader: bigint, standing: EpochView): ZooKeeperServerParts;
   readonly events: PeerEpochEvents;
 }
 
-/** The time between two election outcomes that this server spends with one leader, itself or another. */
+/** The period between two elections during which this server leads, or follows one leader. */
 export interface PeerEpoch {
   readonly serving: ZooKeeperServer | null;
   start(): void;
-  /** Everything up to here is on disk. */
+  /** Called when all transactions up to this zxid are on disk. */
   durable(zxid: bigint): void;
-  /** A server looks for a leader. */
+  /** Called when another server is in the LOOKING state. */
   looking?(sid: bigint): void;
-  /** It has turned to a better candidate in the election that is over here. */
+  /** Called when a server switches to a better candidate in an election that this server has already finished. */
   turned?(sid: bigint): void;
-  /** Ends it; `onEnded` follows. */
+  /** Ends the epoch. `onEnded` is called when the shutdown is complete. */
   stop(reason: string, designated?: Designated | null): void;
 }

@@ -1,4 +1,4 @@
-/** What leader and learners say, as bytes in the stream between them, and back (QuorumPacket). */
+/** Encodes and decodes the messages that the leader and its learners exchange (QuorumPacket). */
 
 import { JuteWriter } from '../../core/wire/jute/jute-writer.ts';
 import { leaderInfo, leaderPacket, readLeaderPacket, type LeaderPacket } from '../../core/wire/quorum/leader-packets.ts';
@@ -10,12 +10,15 @@ import type { LeaderMessage, LearnerMessage } from '../replication/messages.ts';
 import { decodeTransaction, encodeTransaction } from '../txn/transaction-codec.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
-/** The bytes of a leader's word, good until the next word of anybody. Those of a snapshot's tree follow its own. */
+/**
+ * Encodes a message from the leader. The result is valid only until the next message is encoded. For SNAP, the caller
+ * sends the snapshot data afterwards.
+ */
 export function leaderBytes(message: LeaderMessage): Uint8Array {
   return packetBytes(leaderPacket(toPacket(message)));
 }
 
-/** The bytes of a learner's word, good until the next word of anybody. */
+/** Encodes a message from a learner. The result is valid only until the next message is encoded. */
 export function learnerBytes(message: LearnerMessage): Uint8Array {
   switch (message.kind) {
     case 'info':
@@ -29,14 +32,18 @@ export function learnerBytes(message: LearnerMessage): Uint8Array {
   }
 }
 
-/** What follows the tree of a snapshot. */
+/** Encodes the signature that follows the snapshot data in a SNAP sync. */
 export function signatureBytes(): Uint8Array {
   const writer = new JuteWriter();
   writer.ustring(SNAPSHOT_SIGNATURE);
   return writer.finish();
 }
 
-/** A leader's word; null for one that learners pass over. @throws WireError */
+/**
+ * Decodes a packet from the leader. Returns null for a packet type that learners ignore.
+ *
+ * @throws WireError if the packet is malformed.
+ */
 export function readLeaderMessage(packet: QuorumPacket): LeaderMessage | null {
   const read = readLeaderPacket(packet);
   if (read === null) return null;
@@ -63,7 +70,11 @@ export function readLeaderMessage(packet: QuorumPacket): LeaderMessage | null {
   }
 }
 
-/** A learner's word; null for one that leaders pass over. @throws WireError */
+/**
+ * Decodes a packet from a learner. Returns null for a packet type that leaders ignore.
+ *
+ * @throws WireError if the packet is malformed.
+ */
 export function readLearnerMessage(packet: QuorumPacket): LearnerMessage | null {
   const read = readLearnerPacket(packet);
   if (read === null) return null;
@@ -98,7 +109,7 @@ function toPacket(message: LeaderMessage): LeaderPacket {
 }
 
 function transactionOf(zxid: bigint, bytes: Uint8Array): Transaction {
-  // A copy: the transaction is kept for a while, and a view would keep everything that came with it.
+  // Copy the bytes, because the transaction is retained and a view would keep the whole network buffer alive.
   const txn = decodeTransaction(bytes.slice());
   if (txn.header.zxid !== zxid)
     throw new QuorumWireError('PayloadTruncated', `a packet of zxid ${zxid} holds transaction ${txn.header.zxid}`);

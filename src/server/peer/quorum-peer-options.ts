@@ -1,4 +1,4 @@
-/** What an ensemble member is started with, and the settings for each epoch that follow from it. */
+/** The startup options of an ensemble member, and the epoch settings that are derived from them. */
 
 import type { PeerConfig } from '../config/server-config.ts';
 import type { ZooCfg } from '../config/zoo-cfg.ts';
@@ -10,24 +10,24 @@ import type { QuorumNetwork } from './quorum-network.ts';
 
 export interface QuorumPeerOptions {
   readonly config: ZooCfg;
-  /** The text of zoo.cfg, for administration to show. */
+  /** The text of zoo.cfg, which the admin commands display. */
   readonly configText: string;
   readonly jaas: string | null;
   readonly sid: bigint;
   readonly membership: Membership;
   readonly initLimit: number;
   readonly syncLimit: number;
-  /** true when absent */
+  /** Defaults to true. */
   readonly standaloneEnabled?: boolean;
-  /** Ticks to reach a leader; 0, or absent: initLimit. */
+  /** The number of ticks allowed for connecting to the leader. If it is 0 or absent, initLimit applies. */
   readonly connectLimit?: number;
-  /** Election and leader port are on every address; false when absent. */
+  /** Whether the election and quorum ports listen on all addresses. Defaults to false. */
   readonly onAllAddresses?: boolean;
-  /** Absent: configurations are kept in the tree only. */
+  /** Stores the dynamic configuration files. If absent, configurations are stored only in the tree. */
   readonly configFiles?: ConfigFiles;
-  /** Told when the server cannot go on: the disk failed. Nothing is acknowledged any more. */
+  /** Called when the server cannot continue because the disk has failed. It acknowledges nothing after that. */
   readonly onFailure: (error: unknown) => void;
-  /** Told once: there is a quorum, and clients are served. */
+  /** Called once, when the server first has a quorum and starts serving clients. */
   readonly onServing?: () => void;
 }
 

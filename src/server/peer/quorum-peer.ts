@@ -1,6 +1,6 @@
 /**
- * A member of an ensemble (QuorumPeer): looks for a leader, spends an epoch with it or as it, and looks again. It owns
- * what outlives the epochs: the disk, the ports, the connections of its clients.
+ * An ensemble member (QuorumPeer). It runs an election, leads or follows for one epoch, and then repeats. It owns the
+ * resources that outlive an epoch: the storage, the ports and the client connections.
  */
 
 import { ClientPorts } from '../clients/client-ports.ts';
@@ -37,7 +37,7 @@ import { turnedAway } from './turned-away.ts';
 
 export type { QuorumPeerEnvironment, QuorumPeerOptions };
 
-/** What others may see of it. */
+/** The externally visible state of an ensemble member. */
 export interface QuorumPeerState {
   readonly mode: 'looking' | 'leader' | 'follower' | 'observer';
   readonly epoch: number;
@@ -65,7 +65,7 @@ export class QuorumPeer {
   #http: readonly HttpListener[] = [];
   #epoch: PeerEpoch | null = null;
   #stopping = false;
-  /** Whether clients were ever served. */
+  /** Whether this member has ever served clients. */
   #served = false;
   #ended: () => void = () => undefined;
 
@@ -112,11 +112,11 @@ export class QuorumPeer {
   }
 
   /**
-   * Brings a member up: when this resolves it listens and looks for a leader.
+   * Starts a member. When the promise resolves, its ports are open and the first election has started.
    *
-   * @throws ConfigError for a property that is wrong or not supported
-   * @throws StorageError when the data directory is damaged
-   * @throws UsageError when an address cannot be listened on
+   * @throws ConfigError if a property is invalid or unsupported.
+   * @throws StorageError if the data directory is corrupt.
+   * @throws UsageError if an address cannot be bound.
    */
   static async start(environment: QuorumPeerEnvironment, options: QuorumPeerOptions): Promise<QuorumPeer> {
     const config = readPeerConfig(options.config, environment.logger);
@@ -147,12 +147,12 @@ export class QuorumPeer {
     };
   }
 
-  /** The port in the clear; -1 when there is only one for TLS. */
+  /** The plaintext client port, or -1 if there is only a TLS port. */
   get port(): number {
     return this.#ports?.port ?? this.#config.clientPort;
   }
 
-  /** The port for TLS; -1 when there is none. */
+  /** The TLS client port, or -1 if there is none. */
   get securePort(): number {
     return this.#ports?.securePort ?? -1;
   }
@@ -161,12 +161,12 @@ export class QuorumPeer {
     return this.#ports?.host ?? '';
   }
 
-  /** Everything up to here is on disk. */
+  /** Called when all transactions up to this zxid are on disk. */
   durable(zxid: bigint): void {
     this.#epoch?.durable(zxid);
   }
 
-  /** Leaves the ensemble, says goodbye to its clients, and closes the log. */
+  /** Leaves the ensemble, disconnects the clients and closes the log. */
   async stop(): Promise<void> {
     if (this.#stopping) return;
     this.#stopping = true;
@@ -234,7 +234,7 @@ export class QuorumPeer {
     this.#look();
   }
 
-  /** Who takes clients now: a leader may leave them to others (Leader.startZkServer). */
+  /** The server that accepts clients now. A leader accepts none if leaderServes is off (Leader.startZkServer). */
   get #servingClients(): ZooKeeperServer | null {
     const { leaderServes } = this.#config.member;
     const serving = this.#epoch?.serving ?? this.#readOnly.serving;
@@ -308,7 +308,7 @@ export class QuorumPeer {
     else this.#follow(designated);
   }
 
-  /** Observers that all lost the same leader do not disturb the election at once (Observer.waitForObserverElectionDelay). */
+  /** Observers wait a random delay so as not to flood the election (Observer.waitForObserverElectionDelay). */
   #lookAgain(): void {
     const { clock, random } = this.#environment;
     const mostMs = this.#observes ? this.#config.member.observerDelayMs : 0;
@@ -320,7 +320,7 @@ export class QuorumPeer {
     return observes(this.#configurations.memberships, this.#options.sid);
   }
 
-  /** With a designated leader no election is needed (QuorumPeer.updateServerState), unless it is a server that may not lead. */
+  /** Skips the election (QuorumPeer.updateServerState), unless this server is designated but cannot lead. */
   #follow({ leader, zxid }: Designated): void {
     if (this.#stopping) return;
     this.#availability.lost();
@@ -333,7 +333,7 @@ export class QuorumPeer {
     this.#beginEpoch(state, leader);
   }
 
-  /** What clients read of the configuration, and where they find this server, follows it. */
+  /** Updates the config znode and the client ports to match the active configuration. */
   #reconfigured(): void {
     this.#showConfiguration();
     if (!this.#stopping)

@@ -1,7 +1,6 @@
 /**
- * A member without a quorum, for clients that may read only (QuorumPeer.run, ReadOnlyZooKeeperServer). In:
- * when the search for a leader begins and ends. Out: what serves meanwhile, from some time after the beginning on.
- * Must hold: nothing is changed, and no session outlives the search.
+ * Serves read-only clients while a member has no quorum (QuorumPeer.run, ReadOnlyZooKeeperServer). It starts after a
+ * grace period during an election. It never changes data, and its sessions end when the election does.
  */
 
 import type { CancelTimer, Clock } from '../../core/base/clock.ts';
@@ -13,17 +12,17 @@ import { ReadOnlyRole } from '../roles/read-only-role.ts';
 import { ZooKeeperServer, type ZooKeeperServerParts } from '../zookeeper-server.ts';
 
 export interface ReadOnlyParts {
-  /** readonlymode.enabled */
+  /** The value of readonlymode.enabled. */
   readonly enabled: boolean;
   readonly sid: bigint;
   readonly tickMs: number;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Made anew, since the tree may have been replaced since the last time. */
+  /** Creates fresh server dependencies, because the database may have been replaced since the last call. */
   servingParts(): ZooKeeperServerParts;
 }
 
-/** A search that takes no longer is an election like any other. */
+/** An ordinary election finishes within this time, so read-only mode does not start earlier. */
 const GRACE_MS_MIN = 2_000;
 
 export class ReadOnlyServer {
@@ -39,14 +38,14 @@ export class ReadOnlyServer {
     return this.#serving;
   }
 
-  /** The search for a leader begins. */
+  /** Schedules read-only mode to start after the grace period. */
   begin(): void {
     const { enabled, clock, tickMs } = this.#parts;
     this.end();
     if (enabled) this.#cancel = clock.after(Math.max(GRACE_MS_MIN, tickMs), () => this.#serve());
   }
 
-  /** There is a leader, or this server stops: everybody is disconnected. */
+  /** Ends read-only mode and disconnects its clients, because a leader was elected or the server is stopping. */
   end(): void {
     this.#cancel();
     const serving = this.#serving;

@@ -1,6 +1,6 @@
 /**
- * Keeps the ports for clients where this server's own line has them (QuorumPeer.processReconfig). In: the line, whenever
- * a configuration comes into force. A port that zoo.cfg gives, and no line ever did, stays where it is.
+ * Rebinds the client ports to match this server's `server.N` line whenever a configuration becomes active
+ * (QuorumPeer.processReconfig). A port that only zoo.cfg has ever specified stays unchanged.
  */
 
 import type { Logger } from '../../core/base/logger.ts';
@@ -15,18 +15,18 @@ const KINDS = [
 export class ReconfiguredPorts {
   readonly #ports: ClientPorts;
   readonly #logger: Logger;
-  /** Which ports came from a line. */
+  /** The kinds of port whose address came from a `server.N` line. */
   readonly #fromLine: Set<string>;
   #moves: Promise<void> = Promise.resolve();
 
-  /** @param line with which the ports were opened */
+  /** @param spec The `server.N` line with which the ports were opened. */
   constructor(ports: ClientPorts, line: ServerSpec | undefined, logger: Logger) {
     this.#ports = ports;
     this.#logger = logger;
     this.#fromLine = new Set(KINDS.map(([kind]) => kind).filter((kind) => line !== undefined && line[kind] !== null));
   }
 
-  /** One line after the other. Who is no member any more, or cannot read its line, changes nothing. */
+  /** Applies updates in sequence. Nothing changes if this server is no longer a member or cannot parse its line. */
   follow(line: ServerSpec | undefined): Promise<void> {
     if (line !== undefined && line.unreadClients === null) this.#moves = this.#moves.then(() => this.#follow(line));
     return this.#moves;

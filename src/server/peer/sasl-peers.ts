@@ -1,6 +1,6 @@
 /**
- * SASL DIGEST-MD5 between members (SaslQuorumAuthLearner, SaslQuorumAuthServer): who calls proves who it
- * is, and the called one that it knows the password too.
+ * Mutual SASL DIGEST-MD5 authentication between members (SaslQuorumAuthLearner, SaslQuorumAuthServer). The connecting
+ * server proves its identity, and the accepting server proves that it also knows the password.
  */
 
 import { NO_BYTES } from '../../core/base/bytes.ts';
@@ -24,10 +24,10 @@ import {
 const GOES_ON: AuthProgress = { send: [], end: null };
 
 /**
- * What zoo.cfg and the JAAS file say.
+ * Creates the authenticator from the zoo.cfg settings and the JAAS file.
  *
- * @param jaas the text of the file; null when none is named
- * @throws ConfigError naming the section that is missing or not supported
+ * @param jaas The text of the JAAS file, or null if none is configured.
+ * @throws ConfigError that names the missing or unsupported section.
  */
 export function saslPeers(
   settings: QuorumSaslSettings,
@@ -60,13 +60,13 @@ export function saslPeers(
   };
 }
 
-/** SecurityUtils.createSaslClient: such a server calls, and then says nothing. */
+/** In FIPS mode, Apache's server connects but never starts the exchange (SecurityUtils.createSaslClient). */
 const IN_FIPS_MODE = ". If it is Apache's 3.9.4 or later, it needs fips-mode=false for DIGEST-MD5";
 
 const packet = (status: AuthStatus, token: Uint8Array): Uint8Array => encodeAuthPacket({ status, token });
 const failed = (reason: string): AuthEnd => ({ passed: false, reason });
 
-/** SaslQuorumAuthLearner.authenticate */
+/** The connecting side of the exchange (SaslQuorumAuthLearner.authenticate). */
 class CallerExchange implements AuthExchange {
   readonly #sasl: DigestMd5ClientExchange;
   readonly #reader = new AuthPacketReader();
@@ -103,7 +103,7 @@ class CallerExchange implements AuthExchange {
     const answer = this.#sasl.next(token);
     if (answer.kind === 'refused') return { send: [], end: failed(answer.reason) };
     if (answer.kind === 'response') {
-      // Success without having seen a password is none.
+      // Reject a success status that arrives before the password has been verified.
       return status === AUTH_STATUS.success
         ? { send: [], end: failed('it asks for no password') }
         : { send: [packet(AUTH_STATUS.inProgress, answer.token)], end: null };
@@ -118,7 +118,7 @@ class CallerExchange implements AuthExchange {
   }
 }
 
-/** SaslQuorumAuthServer.authenticate */
+/** The accepting side of the exchange (SaslQuorumAuthServer.authenticate). */
 class CalledExchange implements AuthExchange {
   readonly #sasl: DigestMd5Exchange;
   readonly #demanded: boolean;
@@ -174,7 +174,9 @@ class CalledExchange implements AuthExchange {
     return { send, end: null };
   }
 
-  /** The other side is told, and goes by itself; whether it may stay is for this one to say all the same. */
+  /**
+   * Sends an error to the peer, which normally disconnects. The connection is still accepted if SASL is not required.
+   */
   #refuse(before: readonly Uint8Array[], reason: string): AuthProgress {
     const send = [...before, packet(AUTH_STATUS.error, NO_BYTES)];
     if (this.#demanded) return { send, end: failed(reason) };

@@ -1,4 +1,6 @@
-/** The ports between members as zoo.cfg wants them secured. TLS is the carrier's; who proves who they are is decided here. */
+/**
+ * Adds the configured SASL authentication to the connections between members. TLS is handled by the underlying network.
+ */
 
 import type { PeerConfig } from '../config/server-config.ts';
 import type { ServerEnvironment } from '../environment.ts';
@@ -8,13 +10,13 @@ import { authenticatedNetwork } from './authenticated-network.ts';
 import { saslPeers } from './sasl-peers.ts';
 
 export interface SecuredNetwork {
-  /** The leader port and the port for observers with proofs in front of every conversation. */
+  /** The network for the quorum and observer master ports, on which every connection starts with authentication. */
   readonly network: QuorumNetwork;
-  /** For the election port; undefined when nobody proves anything. */
+  /** The authenticator for the election port, or undefined if SASL is disabled. */
   readonly auth: PeerAuth | undefined;
 }
 
-/** @throws ConfigError naming the key, or the section of the JAAS file, that is wrong */
+/** @throws ConfigError that names the invalid key or JAAS section. */
 export function securedNetwork(
   environment: ServerEnvironment & { readonly quorum: QuorumNetwork },
   { quorumSasl, tickMs }: PeerConfig,

@@ -1,6 +1,6 @@
 /**
- * Everything that a member keeps: tree and sessions, log and snapshots, the newest committed transactions, the epochs.
- * It outlives the member's epochs. Must hold: what the log has and the tree has not is known to whoever put it there.
+ * Holds a member's state across epochs: the tree and sessions, the log and snapshots, the most recent committed
+ * transactions, and the epoch files. The caller must track the transactions that it has logged but not yet applied.
  */
 
 import { SYNC_DEFAULTS, type SyncSettings } from '../config/member-settings.ts';
@@ -23,11 +23,11 @@ import { EpochFiles } from './epoch-files.ts';
 
 export interface StoredDatabaseEvents {
   onDurable(zxid: bigint): void;
-  /** The disk failed: nothing may be acknowledged any more. */
+  /** Called when the disk fails. No transaction may be acknowledged after that. */
   onFailure(error: unknown): void;
 }
 
-/** What a leader reads from its logs for one learner, at most, where no snapshot tells (snapshotSizeFactor). */
+/** Unless snapshotSizeFactor is set, a leader may read at least this much of its log to sync one learner. */
 const SYNC_BYTES_MIN = 4 * 1024 * 1024;
 const SNAPSHOT_SIZE_FACTOR = 0.33;
 
@@ -43,7 +43,7 @@ export class StoredDatabase {
   #committed: CommittedLog;
   #logged: bigint;
   #failure: { readonly reason: unknown } | null = null;
-  /** Before this the logs may hold what never was committed. */
+  /** Logged transactions before this zxid may never have been committed. */
   #floor: bigint;
 
   private constructor(
@@ -68,7 +68,11 @@ export class StoredDatabase {
     this.#syncProcessor = this.#openSyncProcessor();
   }
 
-  /** Brings everything back from the disk. @throws StorageError */
+  /**
+   * Recovers the member's state from disk.
+   *
+   * @throws StorageError if recovery fails.
+   */
   static async open(
     environment: ServerEnvironment,
     settings: Settings,
@@ -92,7 +96,7 @@ export class StoredDatabase {
     return this.#committed;
   }
 
-  /** The last transaction that was put in line for the log. */
+  /** The zxid of the last transaction that was queued for the log. */
   get lastLogged(): bigint {
     return this.#logged;
   }
@@ -105,41 +109,47 @@ export class StoredDatabase {
   }
 
   /**
-   * Resolves when everything that was appended is on disk.
+   * Resolves when all appended transactions are on disk.
    *
-   * @throws what the disk failed with: then nothing may be said of what was appended
+   * @throws The disk error if a write has failed. The appended transactions must then not be acknowledged.
    */
   async settled(): Promise<void> {
     await this.#syncProcessor.settled();
     if (this.#failure !== null) throw this.#failure.reason;
   }
 
-  /** Takes in what is committed, or what the end of an epoch makes part of the history, outside of serving. */
+  /**
+   * Applies a transaction while the server is not serving: either a committed one, or one that was still pending when
+   * its epoch ended.
+   */
   apply(txn: Transaction): void {
     this.#database.replay(txn);
     this.#committed.add(txn);
   }
 
-  /** The beginning of a leader's epoch counts as a zxid, though no transaction has it. */
+  /** Advances the last zxid to the start of a leader's new epoch, although no transaction has that zxid. */
   beginEpoch(zxid: bigint): void {
     this.#logged = zxid;
     this.#database.tree.lastZxid = zxid;
   }
 
-  /** The committed log on disk, from the newest transaction at or before `from`; empty when it does not reach back so far. */
+  /**
+   * Reads committed transactions from disk, starting with the newest one at or before `from`. The result is empty if
+   * the log does not go back that far.
+   */
   async readLog(from: bigint): Promise<readonly Transaction[]> {
     if (from < this.#floor) return [];
     const txns = await readTransactions(this.#environment.logs, from, await this.#syncBytesMax());
     const first = txns[0]?.header.zxid ?? 0n;
-    // Where a leader's tree took the place of what was here, the log has a hole before it.
+    // After a SNAP sync, the log has a gap before the installed snapshot.
     return first < this.#floor ? [] : txns;
   }
 
   /**
-   * Cuts off everything after a transaction.
+   * Removes all transactions after the given zxid.
    *
-   * @returns false when what is left would have a hole: then nothing is touched, and only a leader's tree helps
-   * @throws StorageError
+   * @returns False if the remaining history would have a gap. Nothing is changed then, and a SNAP sync is required.
+   * @throws StorageError if the files cannot be read or changed.
    */
   async truncate(zxid: bigint): Promise<boolean> {
     const { snapshots, logs, gzip } = this.#environment;
@@ -150,7 +160,11 @@ export class StoredDatabase {
     return done;
   }
 
-  /** A tree from the leader takes the place of everything. @throws StorageError */
+  /**
+   * Replaces the whole state with a snapshot from the leader.
+   *
+   * @throws StorageError if the snapshot cannot be written.
+   */
   async install(database: ZkDatabase): Promise<void> {
     const { snapshots, logs } = this.#environment;
     await this.#syncProcessor.close();
@@ -163,12 +177,16 @@ export class StoredDatabase {
     });
   }
 
-  /** An empty state, to be filled with a tree from the leader. */
+  /** Creates an empty database that can receive a snapshot from the leader. */
   newDatabase(): ZkDatabase {
     return newDatabase(this.#environment, this.#settings);
   }
 
-  /** A snapshot of now, and its file's name. @throws StorageError */
+  /**
+   * Takes a snapshot now and returns its file name and zxid.
+   *
+   * @throws StorageError if the snapshot cannot be written.
+   */
   namedSnapshot(): ReturnType<SyncRequestProcessor['namedSnapshot']> {
     return this.#syncProcessor.namedSnapshot();
   }
@@ -187,7 +205,7 @@ export class StoredDatabase {
 
   #openSyncProcessor(): SyncRequestProcessor {
     const state = { database: this.#database, stats: this.#stats };
-    // Only what is written is announced: whoever reads must see that logs and snapshots are in one directory.
+    // Wrap the storage only for writing. Readers compare the two storage objects to detect a shared directory.
     const logs = announcing(this.#environment.logs, (epoch) => this.epochs.announce(epoch));
     return openSyncProcessor({ ...this.#environment, logs }, this.#settings, state, {
       onDurable: (zxid) => this.#events.onDurable(zxid),
@@ -198,7 +216,10 @@ export class StoredDatabase {
     });
   }
 
-  /** More than a third of a snapshot is better sent as one; a log of little, in any case, unless somebody decided. */
+  /**
+   * Returns how much log may be read for a DIFF sync. By default it is a third of the newest snapshot, but at least 4
+   * MiB.
+   */
   async #syncBytesMax(): Promise<number> {
     const { snapshotSizeFactor } = this.#sync;
     const { snapshots } = this.#environment;
@@ -259,7 +280,7 @@ function newDatabase(
   return onReplay === undefined ? new ZkDatabase(options) : new ListeningDatabase(options, onReplay);
 }
 
-/** Tells of what is replayed into it: the newest of that brings learners up to date. */
+/** Reports every replayed transaction, so that the most recent ones can be kept for syncing learners. */
 class ListeningDatabase extends ZkDatabase {
   readonly #onReplay: (txn: Transaction) => void;
 

@@ -1,14 +1,17 @@
-/** What a client meets while its server has no leader (NIOServerCnxn, CommandExecutor): four-letter words are told so, sessions end. */
+/**
+ * Handles a client connection while the server has no leader (NIOServerCnxn, CommandExecutor). Four-letter commands get
+ * a "not serving" response, and all other connections are closed.
+ */
 
 import { encodeUtf8 } from '../../core/base/text.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
 import { WORDS } from '../processors/admission.ts';
 
-/** AbstractFourLetterCommand.ZK_NOT_SERVING */
+/** This message is the same as AbstractFourLetterCommand.ZK_NOT_SERVING. */
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests\n';
 const WORD_BYTES = 4;
 
-/** @param allowed 4lw.commands.whitelist */
+/** @param isAllowed Returns whether a command is in 4lw.commands.whitelist. */
 export function turnedAway(socket: ClientSocket, allowed: (word: string) => boolean): SocketHandler {
   let begun = '';
   return {

@@ -1,7 +1,6 @@
 /**
- * The door (NIOServerCnxn, ZooKeeperServer.processPacket): one connection's bytes become
- * four-letter words, a connect request, and then requests. Knows no session and sends nothing: what it hands out
- * says what was asked, or why the connection must end.
+ * Decodes the bytes of one client connection into either a four-letter command, or a connect request followed by
+ * ordinary requests (NIOServerCnxn, ZooKeeperServer.processPacket). The decoder has no session state and sends nothing.
  */
 
 import { ConnectRequest } from '../../core/wire/records/connect.ts';
@@ -13,12 +12,12 @@ import { SaslToken } from '../../core/wire/operations/session.ts';
 import { WireError } from '../../core/model/errors.ts';
 import { Op } from './request.ts';
 
-/** A four-letter word as somebody asks it. */
+/** A four-letter command as received from a client. */
 export interface AskedWord {
   readonly word: string;
-  /** What came behind it; `stmk` has its mask there. */
+  /** The bytes that followed the command. For `stmk`, they contain the trace mask. */
   readonly rest?: Uint8Array;
-  /** Where it was asked: words about connections tell of that port's alone. */
+  /** Whether the command arrived on the secure port. Connection commands report only that port's connections. */
   readonly onSecurePort?: boolean;
 }
 
@@ -28,12 +27,12 @@ export type Admitted =
   | { readonly kind: 'request'; readonly xid: number; readonly type: number; readonly body: Uint8Array }
   | { readonly kind: 'auth'; readonly xid: number; readonly packet: AuthPacket }
   | { readonly kind: 'sasl'; readonly xid: number; readonly token: Uint8Array | null }
-  /** An operation that is not there, or that no client may send: -6, and the end. */
+  /** An unknown or forbidden operation. The server replies with Unimplemented (-6) and closes the connection. */
   | { readonly kind: 'unknown'; readonly xid: number; readonly type: number }
-  /** The end, without a word. */
+  /** The server closes the connection without a reply. */
   | { readonly kind: 'close'; readonly reason: string };
 
-/** Words that are recognised in place of a first frame, whether they may be asked or not. */
+/** The commands that are recognized in place of the first frame, whether or not they are whitelisted. */
 export const WORDS: ReadonlySet<string> = new Set([
   'conf',
   'cons',
@@ -57,16 +56,16 @@ export const WORDS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * What only servers may ask: an Apache server before 3.8.5 ruins its log with a check outside
- * a multi, and answers createSession with a second handshake.
+ * Operations that clients must not send. Before 3.8.5, Apache's server corrupts its log on a check outside a multi, and
+ * it answers createSession with a second handshake.
  */
 const NOT_FOR_CLIENTS: ReadonlySet<number> = new Set([Op.createSession, Op.deleteContainer, Op.check]);
-/** A read-only server refuses the others as it does every write. */
+/** A read-only server rejects the other server-only operations in the same way as any write. */
 const NOT_FOR_READERS: ReadonlySet<number> = new Set([Op.createSession]);
 
 const HEADER_BYTES = 8;
 const WORD_BYTES = 4;
-/** After these the connection has nothing more to say. */
+/** No further input is decoded after one of these kinds. */
 const LAST: ReadonlySet<Admitted['kind']> = new Set(['word', 'unknown', 'close']);
 
 export class Admission {
@@ -80,16 +79,16 @@ export class Admission {
   #broken: string | null = null;
 
   /**
-   * @param requestBytesMax jute.maxbuffer
-   * @param mayCome whether there is room for a request of so many bytes
-   * @param readOnly whether the server is read-only
+   * @param maxRequestBytes The value of jute.maxbuffer.
+   * @param canAcceptRequest Returns whether the server has room for a request of the given size.
+   * @param readOnly Whether the server is in read-only mode.
    */
   constructor(requestBytesMax: number, mayCome: ((bytes: number) => boolean) | null = null, readOnly = false) {
     this.#unwanted = readOnly ? NOT_FOR_READERS : NOT_FOR_CLIENTS;
     this.#decoder = new FrameDecoder(requestBytesMax, mayCome);
   }
 
-  /** Takes bytes in; `next` hands out what they hold. The chunk is kept: it must not be reused. */
+  /** Buffers received bytes for `next`. The decoder keeps the chunk, so the caller must not reuse it. */
   push(chunk: Uint8Array): void {
     if (this.#over || this.#broken !== null) return;
     let bytes = chunk;
@@ -109,7 +108,7 @@ export class Admission {
     }
   }
 
-  /** What came next, or null when nothing whole is left, or when nothing more is taken of this connection. */
+  /** Returns the next message, or null if no complete message is buffered or the connection accepts no more input. */
   next(): Admitted | null {
     if (this.#over) return null;
     const found = this.#find();

@@ -1,4 +1,4 @@
-/** How a connect request is met (ZooKeeperServer.processConnectRequest). Decides; does nothing. */
+/** Pure functions that decide how to respond to a connect request (ZooKeeperServer.processConnectRequest). */
 
 import type { ConnectRequest, ConnectResponse } from '../../core/wire/records/connect.ts';
 import { PASSWORD_BYTES } from '../../core/wire/records/connect.ts';
@@ -8,15 +8,15 @@ export interface AttachFacts {
   readonly lastZxid: bigint;
   readonly minTimeoutMs: number;
   readonly maxTimeoutMs: number;
-  /** A read-only server takes only clients that may read only, and none with a session of the ensemble; null: any client. */
+  /** Set on a read-only server, which accepts only clients that allow read-only mode and have no global session. */
   readonly readOnly: { readonly isEnsembleSession: (sessionId: bigint) => boolean } | null;
 }
 
 export type Attachment =
-  /** The client has seen more than this server has, or wants more than it can do: it must find another one. */
+  /** The client must try another server, because it has seen a newer zxid or needs more than this server can offer. */
   | { readonly kind: 'close'; readonly reason: string }
   | { readonly kind: 'create'; readonly timeoutMs: number }
-  /** Whoever holds the session now is closed first, even when the password is wrong. */
+  /** The session's existing connection is closed first, even if the password is wrong. */
   | { readonly kind: 'attach'; readonly sessionId: bigint; readonly timeoutMs: number; readonly passwordFits: boolean };
 
 export function decideAttachment(request: ConnectRequest, facts: AttachFacts): Attachment {
@@ -28,7 +28,7 @@ export function decideAttachment(request: ConnectRequest, facts: AttachFacts): A
   }
   const timeoutMs = Math.min(Math.max(request.timeoutMs, facts.minTimeoutMs), facts.maxTimeoutMs);
   if (request.sessionId === 0n) return { kind: 'create', timeoutMs };
-  // Whether it is alive is for a leader to say (ReadOnlyZooKeeperServer.validateSession).
+  // Only a leader can validate a global session (ReadOnlyZooKeeperServer.validateSession).
   if (readOnly?.isEnsembleSession(request.sessionId) === true)
     return { kind: 'close', reason: 'the session is the ensemble’s, and this server is read-only' };
   const passwordFits = isSessionPassword(request.sessionId, request.password);
@@ -36,11 +36,11 @@ export function decideAttachment(request: ConnectRequest, facts: AttachFacts): A
 }
 
 /**
- * The answer to a connect request.
+ * Builds the response to a connect request.
  *
- * @param session null: the session is gone or the password wrong
- * @param withReadOnly whether the client sent the read-only byte: only then it is answered
- * @param readOnlyServer whether this server is
+ * @param session The session, or null if it has expired or the password is wrong.
+ * @param withReadOnly Whether the request included the read-only flag. The response includes it only in that case.
+ * @param readOnlyServer Whether this server is in read-only mode.
  */
 export function connectResponse(
   session: { readonly id: bigint; readonly timeoutMs: number } | null,

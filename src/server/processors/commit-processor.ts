@@ -1,12 +1,12 @@
 /**
- * The order of answers (CommitProcessor): within a session everything is answered in the order in which it
- * was asked, so a read waits for the session's own writes before it, and for nobody else's.
+ * Keeps each session's replies in request order (CommitProcessor). A read waits for earlier writes of its own session,
+ * but not for writes of other sessions.
  */
 
 import { InvariantError } from '../../core/base/invariant.ts';
 import type { Request } from './request.ts';
 
-/** null stands for a write whose commit is awaited. */
+/** A waiting read, or null as a placeholder for a write that has not been committed yet. */
 type Held = Request | null;
 
 const NONE: readonly Request[] = [];
@@ -15,19 +15,19 @@ export class CommitProcessor {
   readonly #sessions = new Map<bigint, Held[]>();
   #held = 0;
 
-  /** Reads that wait. */
+  /** The number of reads that are waiting for a write. */
   get heldReads(): number {
     return this.#held;
   }
 
-  /** A write of this session is on its way. */
+  /** Records that the session has submitted a write. */
   write(sessionId: bigint): void {
     const queue = this.#sessions.get(sessionId);
     if (queue === undefined) this.#sessions.set(sessionId, [null]);
     else queue.push(null);
   }
 
-  /** @returns true when the read may be answered now; else it is kept */
+  /** Returns true if the read can be answered now. Otherwise the read is queued behind the session's pending writes. */
   read(request: Request): boolean {
     const queue = this.#sessions.get(request.sessionId);
     if (queue === undefined) return true;
@@ -37,9 +37,9 @@ export class CommitProcessor {
   }
 
   /**
-   * The session's oldest write is committed.
+   * Records that the session's oldest pending write has been committed.
    *
-   * @returns the reads that waited for it alone, in order
+   * @returns The reads that were waiting only for that write, in order.
    */
   committed(sessionId: bigint): readonly Request[] {
     const queue = this.#sessions.get(sessionId);

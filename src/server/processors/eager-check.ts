@@ -1,7 +1,7 @@
 /**
- * Whether a write would be refused for its ACLs, looked at before it goes to the leader and costs a transaction
- * (enableEagerACLCheck; ZooKeeperServer.authWriteRequest). In: the tree as it is applied here, which may be behind what
- * the session itself has asked for. Out: the error, or null for what the leader is to judge.
+ * Checks a write against the ACLs before it is forwarded to the leader and consumes a transaction (enableEagerACLCheck,
+ * ZooKeeperServer.authWriteRequest). The check uses the local tree, which may not reflect the session's pending writes
+ * yet. It returns an error code, or null to let the leader decide.
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
@@ -19,7 +19,9 @@ import type { AccessControl } from './auth/access-control.ts';
 import { decodeBody, isSpecialPath, rawParent } from './prepare/prepare-context.ts';
 import type { Request } from './request.ts';
 
-/** These are looked at and nothing else, as in Apache's servers; what they need stands in the table of operations. */
+/**
+ * As in Apache's server, only these operations are checked. Their required permissions come from the operation table.
+ */
 const LOOKED_AT = new Map(
   [create, create2, deleteNode, setData, setAcl].map((operation) => [
     operation.code as number,
@@ -30,14 +32,14 @@ const LOOKED_AT = new Map(
   ]),
 );
 
-/** What is asked of which node; with the ACL that is to be stored, where there is one. */
+/** The permissions that a request needs on a znode, and the ACL that it wants to store, if any. */
 interface Wanted {
   readonly path: string;
   readonly perms: number;
   readonly acl?: readonly Acl[] | null;
 }
 
-/** Whether a request was refused by this check; other refusals before a decision have other codes. */
+/** Returns whether the eager ACL check rejected the request. Other early rejections use different error codes. */
 export function isEagerRefusal({ refusal }: Request): boolean {
   return refusal === ErrorCode.NoAuth || refusal === ErrorCode.InvalidAcl;
 }
@@ -65,7 +67,9 @@ function wantedBy(request: Request): Wanted | null {
   }
 }
 
-/** Without a parent that could be asked (PrepRequestProcessor.getParentPathAndValidate). */
+/**
+ * Returns whether the path has no parent whose ACL could be checked (PrepRequestProcessor.getParentPathAndValidate).
+ */
 function isOdd(path: string): boolean {
   return !path.includes('/') || path.includes('\0') || isSpecialPath(path);
 }

@@ -1,6 +1,6 @@
 /**
- * Sessions as a leader knows them (LeaderSessionTracker): those of the whole ensemble, which it lets expire, its own
- * local ones, and that other servers may have local ones of which it knows nothing.
+ * Tracks sessions on the leader (LeaderSessionTracker). The leader expires all global sessions and its own local ones,
+ * and must allow for local sessions on other servers that it does not know.
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
@@ -10,17 +10,20 @@ import type { DecidingSessions, ExpiryBucket, Sessions } from './sessions.ts';
 
 const SERVER_SHIFT = 56n;
 const SERVER_BITS = 8;
-/** More than an ensemble closes while a request is on its way: a member that is slower than syncLimit has no leader. */
+/**
+ * This exceeds the number of sessions that can close while one request is in flight, because a member that lags by more
+ * than syncLimit loses its leader.
+ */
 const CLOSED_MAX = 50_000;
 
 export class LeaderSessions implements Sessions, DecidingSessions {
   readonly local: LocalSessions | null;
   readonly #global: SessionTracker;
   readonly #sid: bigint;
-  /** Those of the whole ensemble that were closed last, the oldest first; none where there are no local ones. */
+  /** The most recently closed global sessions, oldest first. The set stays empty if local sessions are disabled. */
   readonly #closed = new Set<bigint>();
 
-  /** @param sid this server's id, which stands in the top byte of its sessions' ids */
+  /** @param sid This server's id, which is the top byte of the session ids that it creates. */
   constructor(global: SessionTracker, local: LocalSessions | null, sid: bigint) {
     this.#global = global;
     this.local = local;
@@ -45,13 +48,15 @@ export class LeaderSessions implements Sessions, DecidingSessions {
     this.touch(id, timeoutMs, nowMs);
   }
 
-  /** It may have become a local one again meanwhile, of this server or another (commitSession). */
+  /**
+   * Also removes the local session, which may have been recreated while the transaction was in flight (commitSession).
+   */
   opened(id: bigint, timeoutMs: number, nowMs: number): void {
     this.#global.opened(id, timeoutMs, nowMs);
     this.local?.remove(id);
   }
 
-  /** Tracked from now on, lest it expire on its way to being decided. */
+  /** Starts tracking the session now, so that it cannot expire before its createSession is processed. */
   upgrading(id: bigint, timeoutMs: number, nowMs: number): void {
     this.#global.track(id, timeoutMs, nowMs);
   }
@@ -60,7 +65,10 @@ export class LeaderSessions implements Sessions, DecidingSessions {
     return this.local?.touch(id, timeoutMs, nowMs) === true || this.#global.touch(id, timeoutMs, nowMs);
   }
 
-  /** The same of a session that a learner's client comes back with: only the whole ensemble's can move (checkIfValidGlobalSession). */
+  /**
+   * Touches a session that a learner is revalidating. Only global sessions can move between servers
+   * (checkIfValidGlobalSession).
+   */
   touchGlobal(id: bigint, timeoutMs: number, nowMs: number): boolean {
     return this.#global.touch(id, timeoutMs, nowMs);
   }
@@ -71,12 +79,13 @@ export class LeaderSessions implements Sessions, DecidingSessions {
   }
 
   /**
-   * Sessions that are not known here are expired, unless they may be another server's local ones: whose they are says
-   * the top byte of the id.
+   * Treats an unknown session as expired, unless the top byte of its id shows that it may be another server's local
+   * session.
    *
-   * Those that were the whole ensemble's are not: a write can come here behind the end of its session, when its client
-   * has gone on to another server. Apache's leaders take it for one of a local session and carry it out, although its
-   * client has let go of its locks; nobody is answered either way, as the end of the session closes its connections.
+   * A recently closed global session is always treated as expired. Its write can arrive after the close if the client
+   * moved to another server. Apache's leader mistakes such a write for that of a local session and applies it, although
+   * the client has released its locks. The client gets no reply in either case, because closing a session closes its
+   * connections.
    */
   check(id: bigint, owner = 0): number {
     const local = this.local?.check(id, owner) ?? null;

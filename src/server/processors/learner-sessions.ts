@@ -1,6 +1,6 @@
 /**
- * Sessions as a server knows them that lets the leader decide when they end (LearnerSessionTracker): it only notes of
- * whom it has heard, for the next ping. Its own local sessions it lets expire itself.
+ * Tracks sessions on a follower or observer (LearnerSessionTracker). The leader expires global sessions, so this class
+ * only records which ones were active, for the next ping. The learner expires its own local sessions.
  */
 
 import type { LocalSessions } from './local-sessions.ts';
@@ -9,14 +9,14 @@ import type { ExpiryBucket, Sessions } from './sessions.ts';
 export class LearnerSessions implements Sessions {
   readonly local: LocalSessions | null;
   readonly #known: Map<bigint, number>;
-  /** No local sessions any more, and the transactions that open them have not come back yet. */
+  /** Sessions that are being upgraded from local to global and whose createSession has not been committed yet. */
   readonly #upgrading = new Set<bigint>();
   #touched = new Map<bigint, number>();
   #nextId: bigint;
 
   /**
-   * @param known the sessions that the state has, with their timeouts in ms
-   * @param local null where every session is a transaction
+   * @param known The global sessions in the database, with their timeouts in milliseconds.
+   * @param local The local session tracker, or null if local sessions are disabled.
    */
   constructor(firstId: bigint, known: Iterable<readonly [bigint, number]>, local: LocalSessions | null = null) {
     this.#known = new Map(known);
@@ -41,7 +41,7 @@ export class LearnerSessions implements Sessions {
     this.#touched.set(id, timeoutMs);
   }
 
-  /** It may have become a local one again meanwhile, when its client came back (commitSession). */
+  /** Also removes the local session, which a reconnecting client may have recreated in the meantime (commitSession). */
   opened(id: bigint, timeoutMs: number): void {
     this.#known.set(id, timeoutMs);
     if (this.local === null) return;
@@ -54,7 +54,7 @@ export class LearnerSessions implements Sessions {
     this.#upgrading.add(id);
   }
 
-  /** Without local sessions the leader knows which ones are there. */
+  /** If local sessions are disabled, any id is accepted, because the leader knows which sessions exist. */
   touch(id: bigint, timeoutMs: number, nowMs: number): boolean {
     if (this.local !== null) {
       if (this.local.touch(id, timeoutMs, nowMs)) return true;
@@ -64,7 +64,7 @@ export class LearnerSessions implements Sessions {
     return true;
   }
 
-  /** The leader judges every write, and a session that is over has no connection any more. */
+  /** Always succeeds: the leader validates every write, and an ended session no longer has a connection. */
   check(): number {
     return 0;
   }
@@ -76,7 +76,7 @@ export class LearnerSessions implements Sessions {
     this.local?.remove(id);
   }
 
-  /** The leader knows them. */
+  /** Returns no buckets, because the leader tracks the expiry of global sessions. */
   buckets(): ExpiryBucket[] {
     return [];
   }
@@ -85,7 +85,7 @@ export class LearnerSessions implements Sessions {
     return this.#known;
   }
 
-  /** Whom it has heard of since the last time. */
+  /** Returns the sessions that have been active since the previous call. */
   takeTouched(): { readonly id: bigint; readonly timeoutMs: number }[] {
     const touched = this.#touched;
     this.#touched = new Map();

@@ -1,7 +1,7 @@
 /**
- * Local sessions (LocalSessionTracker): they begin, live and expire at one server and are no transactions,
- * so nobody else knows of them, and they end with the server's epoch. A session that wants an ephemeral node is taken
- * out here and opened anew, by a transaction, as one of the whole ensemble.
+ * Tracks local sessions (LocalSessionTracker). A local session exists on one server only, needs no transaction, and
+ * ends with that server's epoch. To create an ephemeral znode, it is removed from this tracker and recreated as a
+ * global session.
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
@@ -10,7 +10,10 @@ import type { ExpiryBucket, OwnSessions } from './sessions.ts';
 
 export class LocalSessions implements OwnSessions {
   readonly #tracker: SessionTracker;
-  /** As they were opened with, in ms: that is what an upgrade tells the leader, whatever the client asked for since. */
+  /**
+   * The initial timeout of each session in milliseconds. An upgrade uses this value, even if the client has since
+   * requested another.
+   */
   readonly #timeouts = new Map<bigint, number>();
 
   constructor(tickMs: number, nowMs: number) {
@@ -38,7 +41,7 @@ export class LocalSessions implements OwnSessions {
     return this.#tracker.touch(id, timeoutMs, nowMs);
   }
 
-  /** 0, the error code for a request of this session, or null when it is none of these. */
+  /** Returns 0 if the session is valid, an error code if it is not, or null if it is not a local session. */
   check(id: bigint, owner: number): number | null {
     const code = this.#tracker.check(id, owner);
     return code === ErrorCode.UnknownSession ? null : code;

@@ -1,11 +1,17 @@
-/** A request that is refused: its code becomes the answer, of a write also an error transaction. Never leaves this folder. */
+/**
+ * Rejects a request by throwing. The error code becomes the reply and, for a write, an error transaction. The exception
+ * never propagates beyond the request processors.
+ */
 
 import { KeeperError } from '../../core/model/errors.ts';
 
-/** One for each code. Recipes are refused all day, and a new error's stack takes longer than the whole request. */
+/**
+ * Errors are cached by code, because recipes cause constant rejections and capturing a stack trace costs more than the
+ * request.
+ */
 const refusals = new Map<number, KeeperError>();
 
-/** @throws KeeperError always */
+/** @throws KeeperError with the given code in every case. */
 export function refuse(code: number): never {
   const refusal = refusals.get(code) ?? new KeeperError(code);
   refusals.set(code, refusal);

@@ -1,4 +1,4 @@
-/** What a client, or the server itself, asks for: the input of every stage after admission. */
+/** A request from a client or from the server itself, as it passes through the request processors. */
 
 import type { Id } from '../../core/model/acl.ts';
 import type { ErrorCode } from '../../core/model/error-code.ts';
@@ -8,40 +8,48 @@ import type { ConnectionKey } from '../watches/watch-managers.ts';
 export { Op };
 
 export interface Request {
-  /** Where the answer goes; null for what the server asks of itself (expiry, container cleanup). */
+  /**
+   * The connection that receives the reply, or null for an internal request such as session expiry or container
+   * cleanup.
+   */
   readonly connection: ConnectionKey | null;
-  /** 0 for the server itself. */
+  /** The session id, or 0 for a request that the server makes on its own behalf. */
   readonly sessionId: bigint;
   readonly cxid: number;
   readonly type: number;
-  /** The request's record as it came, not decoded: a bad one is answered by the stage that needs it. */
+  /** The undecoded request record. The processor that decodes it reports a malformed one. */
   readonly body: Uint8Array;
-  /** Who the connection had proved to be when the request came. */
+  /** The identities that the connection had when the request arrived. */
   readonly identities: readonly Id[];
-  /** On the monotonic clock, ms. */
+  /** The monotonic time at which the request arrived. */
   readonly receivedMs: number;
-  /** Which server of the ensemble the client is connected to: the leader's number of its link; 0 or none for this one. */
+  /**
+   * Identifies the server that the client is connected to, by the leader's link id. It is 0 or absent for this server.
+   */
   readonly owner?: number;
-  /** Set when it is turned away, and only waits for its turn to be told so. */
+  /** The error code of a request that has already been rejected and is queued only to keep replies in order. */
   readonly refusal?: ErrorCode;
-  /** It opens or closes a session of which only this server knows: no transaction comes of it. */
+  /** Whether the request opens or closes a local session, which needs no transaction. */
   readonly local?: boolean;
-  /** What the creation of an ephemeral node comes to: its session is a local one, and must stay one. */
+  /** The error for creating an ephemeral znode, if the session is local and cannot be upgraded. */
   readonly ephemeralRefusal?: ErrorCode;
 }
 
-/** What makes a transaction: what the table of operations says, and the server's own. */
+/** The opcodes that create a transaction: the writes in the operation table, plus the internal deleteContainer. */
 const WRITES: ReadonlySet<number> = new Set([
   ...[...OPERATIONS.values()].filter(({ writes }) => writes).map(({ code }) => code),
   Op.deleteContainer,
 ]);
 
-/** True for what makes a transaction. */
+/** Returns whether requests with this opcode create a transaction. */
 export function isWrite(type: number): boolean {
   return WRITES.has(type);
 }
 
-/** Whether a transaction will come of it (CommitProcessor.needCommit): not of what is turned away before, nor of local sessions. */
+/**
+ * Returns whether the request results in a transaction (CommitProcessor.needCommit). Requests that were already
+ * rejected and those that open or close a local session do not.
+ */
 export function needsCommit({ type, refusal, local }: Request): boolean {
   return WRITES.has(type) && refusal === undefined && local !== true;
 }

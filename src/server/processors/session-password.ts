@@ -1,6 +1,6 @@
 /**
- * Session passwords (ZooKeeperServer.generatePasswd): nothing is stored, every server works them out from
- * the session's id by java.util.Random.
+ * Session passwords are not stored. Every server derives them from the session id with the algorithm of
+ * java.util.Random (ZooKeeperServer.generatePasswd).
  */
 
 import { equalBytes } from '../../core/base/bytes.ts';
@@ -10,7 +10,7 @@ const SECRET = 0xb341_5c00n;
 const MULTIPLIER = 0x5_deec_e66dn;
 const MASK = (1n << 48n) - 1n;
 
-/** The 16 bytes that prove a session to be the client's own. */
+/** Returns the 16-byte password with which a client proves that it owns the session. */
 export function sessionPassword(sessionId: bigint): Uint8Array {
   let seed = (BigInt.asUintN(64, sessionId ^ SECRET) ^ MULTIPLIER) & MASK;
   const out = new Uint8Array(PASSWORD_BYTES);
@@ -25,7 +25,7 @@ export function sessionPassword(sessionId: bigint): Uint8Array {
   return out;
 }
 
-/** Whether a client may take the session up again; nobody may take up session 0. */
+/** Returns whether the password allows a client to resume the session. Session 0 can never be resumed. */
 export function isSessionPassword(sessionId: bigint, password: Uint8Array | null): boolean {
   return sessionId !== 0n && password !== null && equalBytes(password, sessionPassword(sessionId));
 }

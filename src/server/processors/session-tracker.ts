@@ -1,7 +1,6 @@
 /**
- * Which sessions live, and until when (SessionTrackerImpl, ExpiryQueue). Deadlines are rounded up to
- * whole ticks, so that sessions expire in groups, between their timeout and one tick more.
- * In: touches and the time. Out: who has expired. Times are on the monotonic clock, in ms.
+ * Tracks live sessions and their deadlines (SessionTrackerImpl, ExpiryQueue). Deadlines are rounded up to whole ticks,
+ * so sessions expire in groups, at most one tick after their timeout. All times are monotonic milliseconds.
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
@@ -9,25 +8,26 @@ import type { DecidingSessions, Expiring, ExpiryBucket, Sessions } from './sessi
 
 interface Session {
   timeoutMs: number;
-  /** The bucket it stands in. */
+  /** The deadline of the expiry bucket that contains this session. */
   deadlineMs: number;
   closing: boolean;
-  /** The server that its client is connected to, as Request.owner; null while nobody has spoken for it. */
+  /** The server that the client is connected to (see `ServerRequest.owner`), or null until the first request. */
   owner: number | null;
 }
 
 const LONG_MIN = -0x8000_0000_0000_0000n;
 
 /**
- * The id from which a server counts up: its number in the top byte, then time (SessionTrackerImpl.initializeNextSessionId).
+ * Returns a server's first session id, with the server id in the top byte, followed by a timestamp
+ * (SessionTrackerImpl.initializeNextSessionId).
  *
- * @param serverId 0 to 255
- * @param nowMs any running count of ms; the wall clock keeps ids apart over restarts
+ * @param serverId The server id, from 0 to 255.
+ * @param nowMs Any increasing time. Wall-clock time keeps ids unique across restarts.
  */
 export function firstSessionId(serverId: number, nowMs: number): bigint {
   const time = BigInt.asUintN(64, BigInt(Math.floor(nowMs)) << 24n) >> 8n;
   const id = BigInt.asIntN(64, time | (BigInt(serverId) << 56n));
-  // The container mark among ephemeral owners.
+  // Skip this value, because it is the ephemeralOwner that marks a container.
   return id === LONG_MIN ? id + 1n : id;
 }
 
@@ -40,7 +40,7 @@ export class SessionTracker implements Sessions, DecidingSessions, Expiring {
   readonly #unknown: number;
   #nextDeadlineMs: number;
 
-  /** @param unknown what a session is told that is not tracked: a leader says that it has expired */
+  /** @param unknownSessionCode The error code for a session that is not tracked. A leader uses SessionExpired. */
   constructor(tickMs: number, firstId: bigint, nowMs: number, unknown: number = ErrorCode.UnknownSession) {
     this.#tickMs = tickMs;
     this.#unknown = unknown;
@@ -56,7 +56,7 @@ export class SessionTracker implements Sessions, DecidingSessions, Expiring {
     return this.#sessions.has(id);
   }
 
-  /** A number that no session has: after a restart, old ones may lie ahead if the clock was set back. */
+  /** Returns an unused session id. Ids from before a restart may lie ahead if the clock was set back. */
   newId(): bigint {
     let id = this.#nextId;
     while (this.#sessions.has(id)) id = BigInt.asIntN(64, id + 1n);
@@ -64,7 +64,7 @@ export class SessionTracker implements Sessions, DecidingSessions, Expiring {
     return id;
   }
 
-  /** Begins to track a session, or touches one that is tracked. */
+  /** Starts tracking a session, or touches it if it is already tracked. */
   track(id: bigint, timeoutMs: number, nowMs: number): void {
     if (!this.#sessions.has(id)) this.#sessions.set(id, { timeoutMs, deadlineMs: -1, closing: false, owner: null });
     this.touch(id, timeoutMs, nowMs);
@@ -74,7 +74,7 @@ export class SessionTracker implements Sessions, DecidingSessions, Expiring {
     this.touch(id, timeoutMs, nowMs);
   }
 
-  /** It has been tracked since its opening was decided, unless another leader decided it. */
+  /** The session is already tracked since its createSession was prepared, unless a different leader prepared it. */
   opened(id: bigint, timeoutMs: number, nowMs: number): void {
     if (!this.#sessions.has(id)) this.track(id, timeoutMs, nowMs);
   }
@@ -84,9 +84,9 @@ export class SessionTracker implements Sessions, DecidingSessions, Expiring {
   }
 
   /**
-   * Moves a session's deadline ahead.
+   * Extends a session's deadline.
    *
-   * @returns false when it is not there or is being closed
+   * @returns False if the session is unknown or closing.
    */
   touch(id: bigint, timeoutMs: number, nowMs: number): boolean {
     const session = this.#sessions.get(id);
@@ -103,8 +103,8 @@ export class SessionTracker implements Sessions, DecidingSessions, Expiring {
   }
 
   /**
-   * 0, or the error code for a request of this session (SessionTrackerImpl.checkSession): a session speaks through one
-   * server at a time.
+   * Returns 0 if the session may make a request, or else an error code (SessionTrackerImpl.checkSession). A session can
+   * use only one server at a time.
    */
   check(id: bigint, owner = 0): number {
     const session = this.#sessions.get(id);
@@ -114,19 +114,22 @@ export class SessionTracker implements Sessions, DecidingSessions, Expiring {
     return session.owner === owner ? 0 : ErrorCode.SessionMoved;
   }
 
-  /** Its client is connected to this server from now on. */
+  /** Records the server that the session's client is now connected to. */
   setOwner(id: bigint, owner: number): void {
     const session = this.#sessions.get(id);
     if (session !== undefined) session.owner = owner;
   }
 
-  /** The same for the creation of an ephemeral node (checkGlobalSession): an unknown session counts as expired. */
+  /**
+   * Like `check`, but reports an unknown session as expired. It is used for creating ephemeral znodes
+   * (checkGlobalSession).
+   */
   checkGlobal(id: bigint, owner = 0): number {
     const code = this.check(id, owner);
     return code === 0 || code === ErrorCode.SessionMoved ? code : ErrorCode.SessionExpired;
   }
 
-  /** Its closing is on the way: nothing more is done in its name. */
+  /** Marks the session as closing, so that its further requests are rejected. */
   setClosing(id: bigint): void {
     const session = this.#sessions.get(id);
     if (session === undefined) return;
@@ -140,12 +143,12 @@ export class SessionTracker implements Sessions, DecidingSessions, Expiring {
     this.#sessions.delete(id);
   }
 
-  /** When to ask `expire` next. */
+  /** The time at which `expire` should be called next. */
   get nextDeadlineMs(): number {
     return this.#nextDeadlineMs;
   }
 
-  /** The sessions whose time is up; each is marked as closing. */
+  /** Returns the sessions that have timed out, and marks them as closing. */
   expire(nowMs: number): bigint[] {
     const out: bigint[] = [];
     while (this.#nextDeadlineMs <= nowMs) {
@@ -164,7 +167,7 @@ export class SessionTracker implements Sessions, DecidingSessions, Expiring {
     return out;
   }
 
-  /** For the `dump` word: groups by deadline, the earliest first. */
+  /** Returns the sessions grouped by deadline, earliest first, for the `dump` command. */
   buckets(): ExpiryBucket[] {
     return [...this.#buckets]
       .sort(([a], [b]) => a - b)

@@ -1,7 +1,7 @@
 /**
- * What a member does with its own clients' requests before anybody decides on them (LeaderRequestProcessor,
- * FollowerRequestProcessor): it sees whose session is a local one, and has it upgraded where an ephemeral node asks for
- * that. What comes from learners was screened there.
+ * Preprocesses the requests of a member's own clients (LeaderRequestProcessor, FollowerRequestProcessor). It marks the
+ * requests of local sessions, and upgrades a session that wants to create an ephemeral znode. Forwarded requests were
+ * already preprocessed by their learner.
  */
 
 import { encode } from '../../core/wire/jute/encode.ts';
@@ -19,13 +19,13 @@ export class SessionUpgrade {
   readonly #sessions: Sessions;
   readonly #upgrades: boolean;
 
-  /** @param upgrades localSessionsUpgradingEnabled */
+  /** @param canUpgrade The value of localSessionsUpgradingEnabled. */
   constructor(sessions: Sessions, upgrades: boolean) {
     this.#sessions = sessions;
     this.#upgrades = upgrades;
   }
 
-  /** What the role is given in place of a request, in order: most often the request alone. */
+  /** Returns the requests to process in place of this one, in order. Usually that is just the request itself. */
   screen(request: Request): readonly Request[] {
     if (request.refusal !== undefined) return [request];
     const { local } = this.#sessions;
@@ -34,7 +34,9 @@ export class SessionUpgrade {
     return wantsEphemeral(request) ? this.#upgraded(request) : [request];
   }
 
-  /** Its session becomes the whole ensemble's first (QuorumZooKeeperServer.makeUpgradeRequest). */
+  /**
+   * Puts a createSession before the request, which makes the session global (QuorumZooKeeperServer.makeUpgradeRequest).
+   */
   #upgraded(request: Request): readonly Request[] {
     const sessions = this.#sessions;
     if (!this.#upgrades) return [{ ...request, ephemeralRefusal: ErrorCode.EphemeralOnLocalSession }];
@@ -56,8 +58,8 @@ export class SessionUpgrade {
 }
 
 /**
- * Whether a request may create an ephemeral node (QuorumZooKeeperServer.checkUpgradeSession). createTTL is not looked
- * at, whatever its flags say; what cannot be read is refused by whoever decides.
+ * Returns whether a request may create an ephemeral znode (QuorumZooKeeperServer.checkUpgradeSession). createTTL is
+ * never checked, regardless of its flags. A malformed request is rejected later, when it is prepared.
  */
 function wantsEphemeral({ type, body }: Request): boolean {
   try {
@@ -66,7 +68,7 @@ function wantsEphemeral({ type, body }: Request): boolean {
     if (type !== Op.multi) return false;
     for (const op of MultiRequest.read(new JuteReader(body))) {
       if (op.type !== Op.create && op.type !== Op.create2) continue;
-      // The multi will fail there, so that what follows does not matter.
+      // The multi will fail at this operation, so the remaining ones do not matter.
       if (!isCreateMode(op.request.flags)) return false;
       if (isEphemeral(op.request.flags)) return true;
     }

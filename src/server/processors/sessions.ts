@@ -1,63 +1,74 @@
-/** What the stages ask of sessions, whichever server keeps them: one alone, a leader, or one that has a leader. */
+/** The session interfaces that the request processors use on a standalone server, a leader or a learner. */
 
-/** One group of sessions that expire together. */
+/** A group of sessions that expire at the same time. */
 export interface ExpiryBucket {
-  /** On the monotonic clock, ms. */
+  /** The deadline in monotonic time. */
   readonly deadlineMs: number;
   readonly sessions: readonly bigint[];
 }
 
-/** Sessions whose time this server measures. Times are on the monotonic clock, in ms. */
+/** A set of sessions that this server is responsible for expiring. All times are monotonic milliseconds. */
 export interface Expiring {
-  /** When to ask `expire` next. */
+  /** The time at which `expire` should be called next. */
   readonly nextDeadlineMs: number;
-  /** The sessions whose time is up; each is marked as closing. */
+  /** Returns the sessions that have timed out, and marks them as closing. */
   expire(nowMs: number): bigint[];
 }
 
-/** Sessions of which only this server knows (local-sessions.ts). */
+/** The local sessions, which only this server knows. */
 export interface OwnSessions extends Expiring {
   readonly size: number;
   has(id: bigint): boolean;
   open(id: bigint, timeoutMs: number, nowMs: number): void;
-  /** Takes a session out, for it to become one of the whole ensemble. @returns its timeout in ms; null when it is none of these */
+  /**
+   * Removes a local session so that it can become global.
+   *
+   * @returns Its timeout in milliseconds, or null if it is not a local session.
+   */
   upgrade(id: bigint): number | null;
   buckets(): ExpiryBucket[];
 }
 
-/** What a server knows of sessions, whether it lets them expire or the leader does. */
+/** A server's view of the sessions, whether this server or the leader expires them. */
 export interface Sessions {
-  /** Those that the whole ensemble knows. */
+  /** The number of global sessions. */
   readonly size: number;
-  /** Null where every session is a transaction. */
+  /** The local sessions, or null if local sessions are disabled. */
   readonly local: OwnSessions | null;
-  /** An id that no session has. */
+  /** Returns an unused session id. */
   newId(): bigint;
-  /** The leader has found it alive, for the client that comes with it. */
+  /** Called when the leader has confirmed that a reconnecting client's session is alive. */
   confirmed(id: bigint, timeoutMs: number, nowMs: number): void;
-  /** A transaction has opened it. */
+  /** Called when the session's createSession transaction has been applied. */
   opened(id: bigint, timeoutMs: number, nowMs: number): void;
-  /** A transaction that is to open it, in place of a local one, is on its way. */
+  /** Called when a createSession has been submitted to replace a local session with a global one. */
   upgrading(id: bigint, timeoutMs: number, nowMs: number): void;
-  /** 0, or the error code for a request of this session. */
+  /** Returns 0 if the session may make a request, or else an error code. */
   check(id: bigint): number;
-  /** Something was heard of it. @returns false when it is not there or is being closed */
+  /**
+   * Records activity of the session.
+   *
+   * @returns False if the session is unknown or closing.
+   */
   touch(id: bigint, timeoutMs: number, nowMs: number): boolean;
   remove(id: bigint): void;
-  /** Groups of those that this server lets expire for the whole ensemble, by deadline, the earliest first. */
+  /** Returns the global sessions that this server expires, grouped by deadline, earliest first. */
   buckets(): ExpiryBucket[];
-  /** Timeouts in ms of the sessions that the leader lets expire; null where this server does. */
+  /**
+   * On a learner, returns the timeout in milliseconds of each global session. Returns null if this server expires the
+   * sessions itself.
+   */
   known(): ReadonlyMap<bigint, number> | null;
 }
 
-/** What the stage that decides asks. An owner is what Request.owner says. */
+/** The session operations that PrepRequestProcessor needs. `owner` has the same meaning as `ServerRequest.owner`. */
 export interface DecidingSessions {
   track(id: bigint, timeoutMs: number, nowMs: number): void;
   setOwner(id: bigint, owner: number): void;
-  /** 0, or the error code for a request of this session. */
+  /** Returns 0 if the session may make a request, or else an error code. */
   check(id: bigint, owner?: number): number;
-  /** The same for the creation of an ephemeral node. */
+  /** Like `check`, but requires a global session, as creating an ephemeral znode does. */
   checkGlobal(id: bigint, owner?: number): number;
-  /** Its closing is on the way: nothing more is done in its name. */
+  /** Marks the session as closing, so that its further requests are rejected. */
   setClosing(id: bigint): void;
 }

@@ -1,15 +1,17 @@
-/** What a server counts about itself and its connections (ServerStats, ServerMetrics, ServerCnxn). Times are in ms. */
+/**
+ * The statistics of a server and its connections (ServerStats, ServerMetrics, ServerCnxn). Times are in milliseconds.
+ */
 
 import { EventType } from '../../core/model/watch.ts';
 
-/** Least, greatest and mean of what was added: whole milliseconds, or how many (AvgMinMaxCounter). */
+/** Tracks the minimum, maximum and average of integer samples, like Apache's class of the same name. */
 export class Summary {
   #min = Number.POSITIVE_INFINITY;
   #max = 0;
   #total = 0;
   #count = 0;
 
-  /** Takes a value in, rounded down; one below 0 counts as 0. */
+  /** Adds a sample. It is rounded down, and a negative value counts as 0. */
   add(value: number): void {
     const whole = Math.max(0, Math.floor(value));
     if (whole < this.#min) this.#min = whole;
@@ -42,7 +44,7 @@ export class Summary {
   }
 }
 
-/** The size of the last reply, and the extremes; -1 before the first (BufferStats). */
+/** The sizes of the last, smallest and largest reply. Each is -1 until the first reply (BufferStats). */
 export class ReplySizes {
   last = -1;
   min = -1;
@@ -61,7 +63,7 @@ export class ReplySizes {
   }
 }
 
-/** Counters that only ever rise, by the name that `mntr` gives them without its prefix. */
+/** The names of the counters, as `mntr` reports them without its prefix. */
 export const COUNTERS = [
   'auth_failed_count',
   'bytes_received_count',
@@ -99,13 +101,16 @@ export const COUNTERS = [
 ] as const;
 export type CounterName = (typeof COUNTERS)[number];
 
-/** Apache's server keeps these apart from the others, and does not reset them (ServerStats). */
+/** Apache's server stores these counters separately and never resets them (ServerStats). */
 const NEVER_RESET: ReadonlySet<CounterName> = new Set<CounterName>([
   'auth_failed_count',
   'fsync_threshold_exceed_count',
 ]);
 
-/** Distributions by the name that `mntr` gives them behind `avg_`, `min_` and so on; in ms where the name does not say `count` or `loaded`. */
+/**
+ * The names of the distributions, which `mntr` reports with prefixes such as `avg_` and `min_`. Values are in
+ * milliseconds unless the name contains `count` or `loaded`.
+ */
 export const SUMMARIES = [
   'dbinittime',
   'startup_snap_load_time',
@@ -128,7 +133,7 @@ export const SUMMARIES = [
 ] as const;
 export type SummaryName = (typeof SUMMARIES)[number];
 
-/** WatchManager.triggerWatch */
+/** These are the metrics that Apache's WatchManager.triggerWatch updates. */
 const WATCH_SUMMARIES: ReadonlyMap<EventType, SummaryName> = new Map([
   [EventType.NodeCreated, 'node_created_watch_count'],
   [EventType.NodeDeleted, 'node_deleted_watch_count'],
@@ -150,7 +155,7 @@ export class ServerStats {
   readonly #summaries = new Map<SummaryName, Summary>(SUMMARIES.map((name) => [name, new Summary()]));
   readonly #figuresStay: boolean;
 
-  /** @param figuresStay counters and distributions are gathered for Prometheus */
+  /** @param keepMetricsOnReset Whether `reset` preserves counters and distributions, as Prometheus requires. */
   constructor(figuresStay = false) {
     this.#figuresStay = figuresStay;
   }
@@ -163,16 +168,16 @@ export class ServerStats {
     return this.#counters;
   }
 
-  /** Takes a value into a distribution. */
+  /** Adds a sample to a distribution. */
   add(name: SummaryName, value: number): void {
     this.#summaries.get(name)?.add(value);
   }
 
   /**
-   * How long after it was decided, by the clock of the leader, a transaction has come as far as this. Clocks of different
-   * machines are compared: what would be before its time is left out (Request.logLatency).
+   * Records the time that has passed since the leader timestamped a transaction. This compares the clocks of different
+   * machines, so negative values are discarded (Request.logLatency).
    *
-   * @param wallMs now, in ms since 1970
+   * @param wallMs The current time in milliseconds since the Unix epoch.
    */
   since(name: SummaryName, { timeMs }: { readonly timeMs: bigint }, wallMs: number): void {
     const latencyMs = wallMs - Number(timeMs);
@@ -180,8 +185,8 @@ export class ServerStats {
   }
 
   /**
-   * What a recovery from disk came to (FileTxnSnapLog.restore, ZKDatabase.loadDataBase): `startup_snap_load_time`,
-   * `startup_txns_loaded`, `startup_txns_load_time`, `dbinittime`. Where there was nothing to replay, no replay is counted.
+   * Records the startup metrics of a recovery from disk (FileTxnSnapLog.restore, ZKDatabase.loadDataBase). The replay
+   * metrics are skipped if no transaction was replayed.
    */
   recovered({
     snapshotMs,
@@ -199,7 +204,7 @@ export class ServerStats {
     this.add('startup_txns_load_time', replayMs);
   }
 
-  /** An event met so many connections' watches. */
+  /** Records how many connections an event was delivered to. */
   watched(type: EventType, watchers: number): void {
     const name = WATCH_SUMMARIES.get(type);
     if (name !== undefined) this.add(name, watchers);
@@ -210,8 +215,8 @@ export class ServerStats {
   }
 
   /**
-   * `srst` (ServerStats.reset): everything begins anew, but what is gathered for Prometheus goes on, since there a counter
-   * never falls (PrometheusMetricsProvider.resetAllValues).
+   * Resets the statistics for `srst` (ServerStats.reset). Metrics exported to Prometheus are kept, because its counters
+   * must never decrease (PrometheusMetricsProvider.resetAllValues).
    */
   reset(): void {
     this.packetsReceived = 0;
@@ -232,7 +237,7 @@ export class ServerStats {
   }
 }
 
-/** One connection's own figures, as `cons` shows them. */
+/** The statistics of one connection, as `cons` reports them. */
 export class ConnectionStats {
   received = 0;
   sent = 0;
@@ -243,7 +248,7 @@ export class ConnectionStats {
   lastLatencyMs = 0;
   readonly latency = new Summary();
 
-  /** An answer went out. @param wallMs now, as people count time */
+  /** @param wallMs The current wall-clock time. */
   answered(operation: string, cxid: number, zxid: bigint, latencyMs: number, wallMs: number): void {
     this.lastOperation = operation;
     this.lastCxid = cxid;
@@ -253,7 +258,7 @@ export class ConnectionStats {
     this.latency.add(latencyMs);
   }
 
-  /** `crst` */
+  /** Resets the statistics for `crst`. */
   reset(): void {
     this.received = 0;
     this.sent = 0;

@@ -1,42 +1,45 @@
 /**
- * What a machine of this folder wants done. The order of the fields is the order in which it must be done: nothing is
- * sent before what it speaks of is on its way to the disk, nothing is applied before it is sent.
+ * The effects that the replication state machines return. They must be performed in the order of their fields:
+ * transactions are queued for the disk before messages about them are sent, and are sent before they are applied.
  */
 
 import type { Transaction } from '../txn/transaction.ts';
 import type { ForwardedRequest, LeaderMessage, LearnerMessage, LinkId } from './messages.ts';
 
 /**
- * Work on the disk that takes its time. The machine goes no further with what depends on it until `done` comes back
- * with the same object.
+ * An asynchronous disk operation. Work that depends on it waits until the state machine receives a `done` input with
+ * the same task object.
  */
 export type Task =
   | { readonly kind: 'saveAcceptedEpoch'; readonly epoch: number }
-  /** Everything persisted before must be durable, then the epoch is written. */
+  /** Writes the current epoch, after all earlier transactions have become durable. */
   | { readonly kind: 'saveCurrentEpoch'; readonly epoch: number }
-  /** Leader: the log from the newest transaction at or before `from`; empty when it does not reach back so far. */
+  /**
+   * On the leader, reads the log from the newest transaction at or before `from`. The result is empty if the log does
+   * not go back that far.
+   */
   | { readonly kind: 'readLog'; readonly link: LinkId; readonly from: bigint }
-  /** Learner: cut everything after `zxid` out of log, snapshots and tree. */
+  /** On a learner, removes all transactions after `zxid` from the log, the snapshots and the tree. */
   | { readonly kind: 'truncate'; readonly zxid: bigint }
-  /** Learner: the tree that was received takes the place of everything, on disk as well. */
+  /** On a learner, replaces the whole state with the received snapshot, in memory and on disk. */
   | { readonly kind: 'install'; readonly zxid: bigint };
 
-/** What a leader hands to the one who runs it. */
+/** An event that the leader state machine reports to its host. */
 export type LeaderEvent =
-  /** The epoch is established: the tree stands at `zxid`, clients may be served. */
+  /** The epoch is established and the tree is at `zxid`, so the server can start serving clients. */
   | { readonly kind: 'serve'; readonly epoch: number; readonly zxid: bigint }
-  /** A learner's client asks: make a transaction of it and give it to `propose`. */
+  /** A learner has forwarded a request. The host must prepare a transaction and submit it as `propose`. */
   | { readonly kind: 'forwarded'; readonly link: LinkId; readonly request: ForwardedRequest }
-  /** A learner has heard of these sessions. */
+  /** A learner has reported activity on these sessions. */
   | { readonly kind: 'touched'; readonly sessions: readonly { readonly id: bigint; readonly timeoutMs: number }[] }
-  /** Answer with `revalidated`. */
+  /** A learner asks whether a session is alive. The host must respond with a `revalidated` input. */
   | { readonly kind: 'revalidate'; readonly link: LinkId; readonly sessionId: bigint; readonly timeoutMs: number }
-  /** A reconfiguration is committed. */
+  /** A reconfiguration has been committed. */
   | { readonly kind: 'activate'; readonly txn: Transaction; readonly designatedLeader: bigint }
-  /** This server's own clients' syncs may be answered: as many as are named, in order. */
+  /** The oldest `count` sync requests from this server's own clients can now be answered. */
   | { readonly kind: 'synced'; readonly count: number };
 
-/** In order: a sync is answered behind what was committed before it, and before what is committed after it. */
+/** Steps must run in order, so that a sync is answered after earlier commits and before later ones. */
 export type LeaderStep =
   { readonly kind: 'apply'; readonly txn: Transaction } | { readonly kind: 'event'; readonly event: LeaderEvent };
 
@@ -45,27 +48,27 @@ export interface LeaderEffects {
   readonly tasks: readonly Task[];
   readonly send: readonly { readonly link: LinkId; readonly message: LeaderMessage }[];
   readonly steps: readonly LeaderStep[];
-  /** Links to be closed. Those that close by themselves are told by `linkClosed`. */
+  /** The links that the host must close. A link that closes for another reason is reported with `linkClosed`. */
   readonly close: readonly LinkId[];
-  /** Why this server leads no more; it goes back to looking for a leader. */
+  /** The reason why this server has stopped leading and must start a new election, or null if it still leads. */
   readonly ended: string | null;
 }
 
-/** What a learner hands to the one who runs it. */
+/** An event that the learner state machine reports to its host. */
 export type LearnerEvent =
-  /** Brought up to date: clients may be served. */
+  /** The learner is synchronized, so the server can start serving clients. */
   | { readonly kind: 'serve'; readonly epoch: number }
-  /** The oldest sync that was forwarded may be answered: everything before it is applied. */
+  /** The oldest forwarded sync request can now be answered, because all earlier transactions have been applied. */
   | { readonly kind: 'synced' }
   | { readonly kind: 'revalidated'; readonly sessionId: bigint; readonly valid: boolean }
-  /** The leader's configuration, to be kept as the one last seen. */
+  /** The leader has sent its configuration, which becomes the last seen configuration. */
   | { readonly kind: 'configSeen'; readonly config: string }
-  /** A reconfiguration is proposed: the configuration last seen. */
+  /** A reconfiguration has been proposed, and becomes the last seen configuration. */
   | { readonly kind: 'configProposed'; readonly txn: Transaction }
-  /** A reconfiguration is committed. */
+  /** A reconfiguration has been committed. */
   | { readonly kind: 'activate'; readonly txn: Transaction; readonly designatedLeader: bigint };
 
-/** In the order of the leader's word: transactions and events of one step may depend on each other's order. */
+/** Steps must run in the order of the leader's messages, because transactions and events may depend on each other. */
 export type LearnerStep =
   { readonly kind: 'apply'; readonly txn: Transaction } | { readonly kind: 'event'; readonly event: LearnerEvent };
 
@@ -74,6 +77,6 @@ export interface LearnerEffects {
   readonly tasks: readonly Task[];
   readonly send: readonly LearnerMessage[];
   readonly steps: readonly LearnerStep[];
-  /** Why this server follows no more; it goes back to looking for a leader. */
+  /** The reason why this server has stopped following and must start a new election, or null if it still follows. */
   readonly ended: string | null;
 }

@@ -1,6 +1,6 @@
 /**
- * Events out of what the machines of leader and learner are given and want done. A tap only reads: with it or without,
- * the machine does the same. Pings are left out.
+ * Derives trace events from the inputs and effects of the leader and learner state machines. A tap never affects their
+ * behaviour. Pings are excluded.
  */
 
 import type { Change, EventSink, Packet } from '../../core/model/server-events.ts';
@@ -12,7 +12,7 @@ import type { LeaderInput } from './leader/leader-input.ts';
 import type { LearnerInput } from './learner/learner.ts';
 import type { LeaderMessage, LearnerMessage, LinkId } from './messages.ts';
 
-/** Of what a learner missed, so many are named. */
+/** A catch-up event lists at most this many of the transactions that the learner missed. */
 const CHANGES_NAMED = 8;
 const CATCH_UP = { diff: 'DIFF', trunc: 'TRUNC', snap: 'SNAP' } as const;
 
@@ -55,7 +55,7 @@ function tellPacket(
   if (message.kind !== 'ping') tell({ kind, peer, ...packetOf(message) });
 }
 
-/** Tells of one step of a learner. @param master whom it is connected to */
+/** Emits the trace events for one step of a learner. `master` is the id of the server that it is connected to. */
 export function tapLearner(
   tell: EventSink,
   { master, observer }: { master: bigint; observer: boolean },
@@ -73,12 +73,12 @@ export function tapLearner(
 
 interface Progress {
   readonly sid: bigint;
-  /** Where its log ended when it came. */
+  /** The last zxid in the server's log when it connected. */
   from: bigint;
   acked: bigint;
 }
 
-/** Tells of the steps of a leader, for one epoch. */
+/** Emits the trace events for the steps of a leader during one epoch. */
 export class LeaderTap {
   readonly #tell: EventSink;
   readonly #voters: () => ReadonlySet<bigint>;

@@ -1,21 +1,21 @@
 /**
- * What leader and learners say to each other, without its encoding (QuorumPacket). wire/quorum turns it
- * into bytes; the machines of this folder know only these.
+ * The decoded messages that a leader and its learners exchange (QuorumPacket). The replication state machines use only
+ * these types and never see the wire encoding.
  */
 
 import type { Id } from '../../core/model/acl.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
-/** Names one connection between leader and learner on the leader's side. A learner that comes again has another one. */
+/** Identifies a learner connection on the leader. A learner that reconnects gets a new id. */
 export type LinkId = number;
 
-/** A session and its timeout in ms, as pings carry them. */
+/** A recently active session and its timeout, as reported in a learner's ping. */
 export interface TouchedSession {
   readonly id: bigint;
   readonly timeoutMs: number;
 }
 
-/** A client's request on its way to the leader. The body is the client's own bytes. */
+/** A client request that a learner forwards to the leader. The body holds the client's original bytes. */
 export interface ForwardedRequest {
   readonly sessionId: bigint;
   readonly cxid: number;
@@ -24,9 +24,9 @@ export interface ForwardedRequest {
   readonly identities: readonly Id[];
 }
 
-/** Learner to leader. */
+/** A message from a learner to the leader. */
 export type LearnerMessage =
-  /** FOLLOWERINFO, OBSERVERINFO: the first word. A configuration version above the leader's is refused. */
+  /** FOLLOWERINFO or OBSERVERINFO, the first message. The leader rejects a configuration version newer than its own. */
   | {
       readonly kind: 'info';
       readonly sid: bigint;
@@ -34,19 +34,19 @@ export type LearnerMessage =
       readonly acceptedEpoch: number;
       readonly configVersion: bigint;
     }
-  /** @property currentEpoch -1 when the offered epoch had been accepted before */
+  /** @property currentEpoch The learner's current epoch, or -1 if it had already accepted the offered epoch. */
   | { readonly kind: 'ackEpoch'; readonly lastZxid: bigint; readonly currentEpoch: number }
   | { readonly kind: 'ack'; readonly zxid: bigint }
   | { readonly kind: 'ping'; readonly zxid: bigint; readonly sessions: readonly TouchedSession[] }
   | { readonly kind: 'revalidate'; readonly sessionId: bigint; readonly timeoutMs: number }
   | { readonly kind: 'request'; readonly request: ForwardedRequest };
 
-/** Leader to learner. */
+/** A message from the leader to a learner. */
 export type LeaderMessage =
   | { readonly kind: 'leaderInfo'; readonly epoch: number }
   | { readonly kind: 'diff'; readonly zxid: bigint }
   | { readonly kind: 'trunc'; readonly zxid: bigint }
-  /** The tree as it is when this is sent follows, whole and of one moment. */
+  /** The data of a complete snapshot, taken when this message is sent, follows it on the connection. */
   | { readonly kind: 'snap'; readonly zxid: bigint }
   | { readonly kind: 'proposal'; readonly txn: Transaction }
   | { readonly kind: 'commit'; readonly zxid: bigint }
@@ -59,7 +59,7 @@ export type LeaderMessage =
   | { readonly kind: 'sync' }
   | { readonly kind: 'revalidated'; readonly sessionId: bigint; readonly valid: boolean };
 
-/** Which sets of servers may decide (QuorumVerifier). */
+/** Decides which sets of servers form a quorum (QuorumVerifier). */
 export interface QuorumRule {
   isVoter(sid: bigint): boolean;
   hasQuorum(sids: ReadonlySet<bigint>): boolean;

@@ -1,16 +1,15 @@
 /**
- * Whether somebody keeps up with what is proposed (LearnerHandler.SyncLimitCheck). In: how far it should be, and how
- * far it is, asked again and again. Out: for how long it has been without what was there at one time. One mark at a time:
- * the next is set when that is reached.
+ * Measures how long a server has been lagging behind the proposals (LearnerHandler.SyncLimitCheck). It tracks one
+ * target zxid at a time, and picks the next one when the server reaches it.
  */
 
 export class SyncLimitCheck {
   #mark: { readonly zxid: bigint; readonly sinceMs: number } | null = null;
 
   /**
-   * @param reached the last transaction that it has on disk
-   * @param wanted the last that it was given
-   * @returns ms, from the time when the mark was set; 0 when it keeps up
+   * @param loggedZxid The last zxid that the server has on disk.
+   * @param proposedZxid The last zxid that the server was sent.
+   * @returns How long the current target has been outstanding, or 0 if the server is keeping up.
    */
   behindMs(reached: bigint, wanted: bigint, nowMs: number): number {
     if (this.#mark !== null && reached < this.#mark.zxid) return nowMs - this.#mark.sinceMs;

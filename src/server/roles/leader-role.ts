@@ -1,6 +1,6 @@
 /**
- * The leader's side of serving clients (LeaderZooKeeperServer): writes of its own clients and of the
- * learners' are decided here and given to the ensemble; what is committed is answered to whoever waits for it here.
+ * Request processing on the leader (LeaderZooKeeperServer). Writes from local clients and from learners are prepared
+ * here and then proposed. Commits are matched to the local requests that are waiting for them.
  */
 
 import { NO_EFFECTS, type Commit, type Effects, type ServerRole, type RoleInput } from './role.ts';
@@ -13,7 +13,7 @@ export class LeaderRole implements ServerRole {
   readonly mode = 'leader';
   readonly #prepProcessor: PrepRequestProcessor;
   readonly #commitProcessor = new CommitProcessor();
-  /** Of this server's own clients, by zxid. */
+  /** The uncommitted writes of this server's own clients, by zxid. */
   readonly #inFlight = new Map<bigint, Request>();
   readonly #syncs: Request[] = [];
 
@@ -35,7 +35,7 @@ export class LeaderRole implements ServerRole {
     return NO_EFFECTS;
   }
 
-  /** What is to be done now that a transaction is committed. */
+  /** Returns the local request that a committed transaction completes, and the reads that it unblocks. */
   committed(txn: Transaction): Commit {
     const { zxid } = txn.header;
     const request = this.#inFlight.get(zxid);
@@ -44,7 +44,7 @@ export class LeaderRole implements ServerRole {
     return { txn, request, released: this.#commitProcessor.committed(request.sessionId) };
   }
 
-  /** The oldest sync of this server's own clients may be answered. */
+  /** Answers the oldest sync request from this server's own clients. */
   synced(): Effects {
     const request = this.#syncs.shift();
     if (request === undefined) return NO_EFFECTS;

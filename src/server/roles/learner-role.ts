@@ -1,7 +1,7 @@
 /**
- * A follower's or observer's side of serving clients (FollowerZooKeeperServer, ObserverZooKeeperServer):
- * reads are answered here, writes and syncs go to the leader, and what comes back committed is answered to whoever
- * waits for it here.
+ * Request processing on a follower or observer (FollowerZooKeeperServer, ObserverZooKeeperServer). Reads are answered
+ * locally, while writes and syncs are forwarded to the leader. Commits are matched to the local requests that are
+ * waiting for them.
  */
 
 import { NO_EFFECTS, type Commit, type Effects, type ServerRole, type RoleInput } from './role.ts';
@@ -12,7 +12,7 @@ import type { Transaction } from '../txn/transaction.ts';
 export class LearnerRole implements ServerRole {
   readonly mode: string;
   readonly #commitProcessor = new CommitProcessor();
-  /** Sent to the leader and not committed, oldest first, by session. */
+  /** The requests of each session that have been forwarded and not completed yet, oldest first. */
   readonly #forwarded = new Map<bigint, Request[]>();
   readonly #syncs: Request[] = [];
   #pending = 0;
@@ -41,7 +41,7 @@ export class LearnerRole implements ServerRole {
     return { ...NO_EFFECTS, send: [{ kind: 'forward', request }] };
   }
 
-  /** What is to be done now that a transaction is committed: it may be another server's client's. */
+  /** Returns the local request, if any, that a committed transaction completes, and the reads that it unblocks. */
   committed(txn: Transaction): Commit {
     const { sessionId, cxid } = txn.header;
     const [oldest] = this.#forwarded.get(sessionId) ?? [];
@@ -50,7 +50,7 @@ export class LearnerRole implements ServerRole {
     return { txn, request: oldest, released: this.#settle(sessionId) };
   }
 
-  /** The oldest sync of this server's clients may be answered. */
+  /** Answers the oldest sync request from this server's own clients. */
   synced(): Effects {
     const request = this.#syncs.shift();
     if (request === undefined) return NO_EFFECTS;

@@ -1,16 +1,15 @@
 /**
- * The role of a server without a quorum that serves clients which only read (ReadOnlyRequestProcessor):
- * what changes something is refused with NotReadOnly, everything else is answered from the tree as it stands. Sessions
- * begin and end here without a transaction.
+ * Request processing on a read-only server that has no quorum (ReadOnlyRequestProcessor). Writes are rejected with
+ * NotReadOnly, and reads are answered from the current tree. Sessions open and close without a transaction.
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
 import { NO_EFFECTS, type Effects, type ServerRole, type RoleInput } from './role.ts';
 import { isWrite, Op } from '../processors/request.ts';
 
-/** They make no transaction here: this server alone knows its sessions. */
+/** These operations need no transaction here, because all sessions are local. */
 const OF_SESSIONS: ReadonlySet<number> = new Set([Op.createSession, Op.closeSession]);
-/** Beside what is a write everywhere: it needs a leader. */
+/** These operations are not writes, but are rejected too because they need a leader. */
 const REFUSED_TOO: ReadonlySet<number> = new Set([Op.sync]);
 
 export class ReadOnlyRole implements ServerRole {

@@ -1,51 +1,54 @@
 /**
- * What a role wants done. The order of the fields is the law: what must be durable, then what may be sent to other
- * servers, then what is applied, then what is answered.
+ * The interface of a server role. Its effects must be performed in the order of their fields: persist, send, apply,
+ * answer.
  */
 
 import type { Request } from '../processors/request.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
-/** One transaction whose time has come. */
+/** A committed transaction that is ready to be applied. */
 export interface Commit {
   readonly txn: Transaction;
-  /** Who waits for it here; null when another server's client asked. */
+  /** The local request that is waiting for the transaction, or null if it came from another server. */
   readonly request: Request | null;
-  /** Reads of the same session that waited for this write: answered right after it, before the next commit. */
+  /** The session's reads that were waiting for this write. They are answered right after it, before the next commit. */
   readonly released: readonly Request[];
 }
 
-/** What a role has for the others of its ensemble. Whoever spends the epoch with them passes it on. */
+/** A message from a role to the rest of the ensemble. The current epoch delivers it. */
 export type ToEnsemble =
-  /** Of a leader: a transaction to be agreed on. */
+  /** On the leader, proposes a transaction. */
   | { readonly kind: 'propose'; readonly txn: Transaction }
-  /** Of a leader: `synced` is to be asked for when everything proposed so far is applied. */
+  /** On the leader, requests a call to `onSyncReady` once all earlier proposals have been applied. */
   | { readonly kind: 'sync' }
-  /** Of a learner: a write or a sync, for the leader. */
+  /** On a learner, forwards a write or a sync to the leader. */
   | { readonly kind: 'forward'; readonly request: Request };
 
 export interface Effects {
   readonly persist: readonly Transaction[];
   readonly send: readonly ToEnsemble[];
   readonly apply: readonly Commit[];
-  /** Reads that wait for nothing. */
+  /** The reads that can be answered immediately. */
   readonly answer: readonly Request[];
 }
 
-/** What happens to a role. */
+/** An event that a role processes. */
 export type RoleInput =
   | { readonly kind: 'request'; readonly request: Request; readonly wallMs: number; readonly monotonicMs: number }
-  /** Everything up to here is on the disk. */
+  /** All transactions up to this zxid are on disk. */
   | { readonly kind: 'durable'; readonly zxid: bigint }
-  /** The tree has taken this transaction in. */
+  /** This transaction has been applied to the tree. */
   | { readonly kind: 'applied'; readonly zxid: bigint };
 
-/** How a server takes part: alone, or in a quorum. Pure: what it wants is in the effects. */
+/**
+ * Determines how a server processes requests, standalone or as part of a quorum. A role performs no I/O and only
+ * returns effects.
+ */
 export interface ServerRole {
   step(input: RoleInput): Effects;
-  /** Requests taken in whose answer is still due. */
+  /** The number of accepted requests that have not been answered yet. */
   readonly pending: number;
-  /** As `srvr` names it. */
+  /** The mode that `srvr` reports. */
   readonly mode: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The role of a server without others (ZooKeeperServer, set up without a quorum): a write is decided, made durable, applied, answered;
- * nobody else is asked. Reads go past, but not past their own session's writes.
+ * Request processing on a standalone server (ZooKeeperServer without a quorum). A write is prepared, logged, applied
+ * and then answered. A read may overtake pending writes, except those of its own session.
  */
 
 import { NO_EFFECTS, type Commit, type Effects, type ServerRole, type RoleInput } from './role.ts';

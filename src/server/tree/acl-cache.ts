@@ -1,17 +1,20 @@
 /**
- * Each ACL once, however many nodes have it (Apache's ReferenceCountedACLCache). Nodes hold a slot, a small number;
- * snapshots name the list by Apache's key, which counts up and is never used twice.
+ * Stores each distinct ACL once, with a reference count (Apache's ReferenceCountedACLCache). Znodes refer to an ACL by
+ * a small slot number. Snapshots use Apache's key, which increases and is never reused.
  */
 
 import { invariant } from '../../core/base/invariant.ts';
 import { ANYONE, equalAcls, OPEN_ACL, type Acl } from '../../core/model/acl.ts';
 import type { SnapshotAcl } from '../txn/snapshot-content.ts';
 
-/** The slot, and the key, of world:anyone with all rights; it is counted nowhere. */
+/** The slot of the open ACL (world:anyone with all permissions), which is not reference counted. */
 export const OPEN_SLOT = -1;
 const OPEN_KEY = -1n;
 
-/** What a node gets whose list a fuzzy snapshot lost, until the replay sets it: rights for nobody. */
+/**
+ * A placeholder that grants no permissions. A znode gets it if a fuzzy snapshot lacks its ACL, until the log replay
+ * sets the real one.
+ */
 const NOBODY: readonly Acl[] = [{ perms: 0, id: ANYONE }];
 
 interface Entry {
@@ -26,10 +29,10 @@ export class AclCache {
   readonly #slots = new Map<string, number>();
   readonly #keys = new Map<bigint, number>();
   #lastKey = 0n;
-  /** The slot taken last: most creations in a row have the same list. */
+  /** The most recently acquired slot. It is checked first, because consecutive creates usually share an ACL. */
   #recent = OPEN_SLOT;
 
-  /** The greatest key given so far. */
+  /** The highest key assigned so far. */
   get lastKey(): bigint {
     return this.#lastKey;
   }
@@ -38,7 +41,7 @@ export class AclCache {
     return this.#keys.size;
   }
 
-  /** The slot of a list, with one user more. */
+  /** Returns the slot of an ACL and increments its reference count. */
   take(acl: readonly Acl[]): number {
     const recent = this.#entries[this.#recent];
     if (recent !== undefined && equalAcls(recent.acl, acl)) {
@@ -51,7 +54,7 @@ export class AclCache {
     return slot;
   }
 
-  /** One user less; a list without users is dropped. */
+  /** Decrements the slot's reference count, and removes the ACL if it reaches 0. */
   release(slot: number): void {
     if (slot === OPEN_SLOT) return;
     const entry = this.#entry(slot);
@@ -67,7 +70,7 @@ export class AclCache {
     return slot === OPEN_SLOT ? OPEN_KEY : this.#entry(slot).key;
   }
 
-  /** Every list and its key, as they are now. */
+  /** Returns all current ACLs with their keys. */
   all(): SnapshotAcl[] {
     const out: SnapshotAcl[] = [];
     for (const slot of this.#keys.values()) {
@@ -77,14 +80,14 @@ export class AclCache {
     return out;
   }
 
-  /** Takes a list of a snapshot in, without users. */
+  /** Adds an ACL from a snapshot, with a reference count of 0. */
   load(piece: SnapshotAcl): void {
     if (piece.key > this.#lastKey) this.#lastKey = piece.key;
     if (this.#keys.has(piece.key)) return;
     this.#add(piece.key, piece.acl);
   }
 
-  /** The slot of a loaded key, with one user more. */
+  /** Returns the slot of a key from a snapshot and increments its reference count. */
   takeKey(key: bigint): number {
     if (key === OPEN_KEY) return OPEN_SLOT;
     const slot = this.#keys.get(key) ?? this.#add(key, NOBODY);
@@ -92,7 +95,7 @@ export class AclCache {
     return slot;
   }
 
-  /** Drops the lists that no node took while a snapshot was loaded. */
+  /** Removes the ACLs that no znode referenced while a snapshot was loaded. */
   purgeUnused(): void {
     for (const slot of [...this.#keys.values()]) {
       const entry = this.#entry(slot);
@@ -113,7 +116,7 @@ export class AclCache {
     const slot = this.#free.pop() ?? this.#entries.length;
     this.#entries[slot] = { key, acl, users: 0 };
     this.#keys.set(key, slot);
-    // A stand-in for a lost list must not be found by those who ask for such a list.
+    // Do not index the placeholder, so that a real ACL with the same entries gets its own slot.
     if (acl !== NOBODY) this.#slots.set(textOf(acl), slot);
     return slot;
   }
@@ -134,7 +137,7 @@ export class AclCache {
   }
 }
 
-/** One text for one list; lengths keep schemes and ids apart. */
+/** Returns a unique string for an ACL. The length prefixes keep schemes and ids unambiguous. */
 function textOf(acl: readonly Acl[]): string {
   let out = '';
   for (const { perms, id } of acl) out += `${perms}:${id.scheme.length}:${id.scheme}:${id.id.length}:${id.id};`;

@@ -1,13 +1,13 @@
 /**
- * Short byte strings outside the garbage collector's reach: a Uint8Array of its own costs about 200 bytes beside its
- * content, which for a node's name or a few bytes of data is most of the memory. Blocks of equal size share free
- * lists; long strings get an array of their own.
+ * An allocator for short byte strings, which avoids creating an object for each one. A separate Uint8Array has about
+ * 200 bytes of overhead, far more than a typical znode name or value. Blocks of the same size class share a free list,
+ * and long strings get their own array.
  */
 
 import { NO_BYTES } from '../../core/base/bytes.ts';
 import { invariant } from '../../core/base/invariant.ts';
 
-/** Names a string in the heap; 0 is the empty one, negative ones are long. */
+/** A reference to a string in a ByteHeap. 0 is the empty string, and negative values refer to long strings. */
 export type BytesRef = number;
 
 const UNIT_SHIFT = 3;
@@ -15,12 +15,15 @@ const CHUNK_SHIFT = 18;
 const CHUNK_UNITS_SHIFT = CHUNK_SHIFT - UNIT_SHIFT;
 const CHUNK_UNITS_MASK = (1 << CHUNK_UNITS_SHIFT) - 1;
 const CHUNK_BYTES = 1 << CHUNK_SHIFT;
-/** Longer strings than this get an array of their own. */
+/** Strings longer than this get their own array. */
 const SHORT_BYTES_MAX = 1024;
 const CLASS_BYTES = classSizes();
 const CLASS_OF_UNITS = classOfUnits();
 
-/** Steps of 8 bytes up to 128, then eight to a doubling: at most an eighth is wasted. */
+/**
+ * Returns the size classes: steps of 8 bytes up to 128, then eight classes per doubling. At most an eighth of a larger
+ * block is wasted.
+ */
 function classSizes(): number[] {
   const sizes: number[] = [];
   for (let bytes = 8; bytes <= SHORT_BYTES_MAX; bytes += Math.max(8, 2 ** (Math.floor(Math.log2(bytes)) - 3))) {
@@ -42,19 +45,22 @@ export class ByteHeap {
   readonly #chunks: Uint8Array[] = [];
   readonly #long: (Uint8Array | undefined)[] = [];
   readonly #longFree: number[] = [];
-  /** The first free block of each class, 0 for none; a free block's first four bytes name the next one. */
+  /**
+   * The head of each size class's free list, or 0 if it is empty. The first four bytes of a free block point to the
+   * next one.
+   */
   readonly #free = new Int32Array(CLASS_BYTES.length);
-  /** The unit where the unused rest of the last chunk begins. */
+  /** The first unallocated unit in the last chunk. */
   #top = 0;
 
-  /** Bytes held from the system, used or free. */
+  /** The total size of the allocated buffers, including free blocks. */
   get heldBytes(): number {
     let bytes = this.#chunks.length * CHUNK_BYTES;
     for (const long of this.#long) bytes += long?.length ?? 0;
     return bytes;
   }
 
-  /** Keeps a copy of bytes[from, to). */
+  /** Stores a copy of bytes[from, to). */
   put(bytes: Uint8Array, from = 0, to = bytes.length): BytesRef {
     const length = to - from;
     if (length === 0) return 0;
@@ -67,33 +73,41 @@ export class ByteHeap {
     return ref;
   }
 
-  /** A copy that stays as it is. @param length as given to `put` */
+  /**
+   * Returns the string as an array that later heap operations do not change.
+   *
+   * @param length The length of the stored string.
+   */
   copy(ref: BytesRef, length: number): Uint8Array {
     if (length === 0) return NO_BYTES;
-    // Long strings are never written to again, so the array itself can go out.
+    // Long strings are never modified, so they need no copy.
     if (ref < 0) return this.#longOf(ref);
     const at = this.offsetOf(ref);
     return this.chunkOf(ref).slice(at, at + length);
   }
 
-  /** The bytes in place, good until the string is freed. */
+  /** Returns a view of the stored bytes, which is valid until the string is freed. */
   view(ref: BytesRef, length: number): Uint8Array {
     if (length === 0) return NO_BYTES;
     const at = this.offsetOf(ref);
     return this.chunkOf(ref).subarray(at, at + length);
   }
 
-  /** The array that holds the string, for loops that compare without a copy. */
+  /** Returns the array that contains the string, for comparing it without a copy. */
   chunkOf(ref: BytesRef): Uint8Array {
     return ref < 0 ? this.#longOf(ref) : (this.#chunks[ref >>> CHUNK_UNITS_SHIFT] ?? NO_BYTES);
   }
 
-  /** Where in that array it begins. */
+  /** Returns the string's offset in the array that `chunkOf` returns. */
   offsetOf(ref: BytesRef): number {
     return ref < 0 ? 0 : (ref & CHUNK_UNITS_MASK) << UNIT_SHIFT;
   }
 
-  /** Gives the room back. @param length as given to `put` */
+  /**
+   * Frees a string.
+   *
+   * @param length The length of the stored string.
+   */
   free(ref: BytesRef, length: number): void {
     if (length === 0) return;
     if (ref < 0) {
@@ -127,7 +141,8 @@ export class ByteHeap {
     const units = (CLASS_BYTES[sizeClass] as number) >> UNIT_SHIFT;
     const roomy = this.#chunks.length > 0 && (this.#top & CHUNK_UNITS_MASK) + units <= CHUNK_UNITS_MASK;
     if (!roomy) {
-      // The first unit of a chunk stays unused, so that 0 names no block and the last block needs no care.
+      // Leave the first unit of each chunk unused, so that 0 is never a valid reference and the last block needs no
+      // special case.
       this.#top = (this.#chunks.length << CHUNK_UNITS_SHIFT) + 1;
       invariant(this.#top > 0, `${this.#chunks.length} chunks of names and data`);
       this.#chunks.push(new Uint8Array(CHUNK_BYTES));

@@ -1,4 +1,4 @@
-/** What applying a transaction changed, in the order of change: all that watches need to know. */
+/** A change that a transaction made to the tree, with all the information that watches need. */
 
 import type { Acl } from '../../core/model/acl.ts';
 
@@ -6,8 +6,8 @@ export interface TreeChange {
   readonly kind: 'created' | 'deleted' | 'data';
   readonly path: string;
   readonly zxid: bigint;
-  /** The node's ACL at that moment, for filtering events by READ (3.8.4 and later). */
+  /** The znode's ACL at the time of the change. Events are filtered by READ permission since ZooKeeper 3.8.4. */
   readonly acl: readonly Acl[];
-  /** The parent's ACL, for the child event of a creation or deletion. */
+  /** The parent's ACL, which filters the child event of a creation or deletion. */
   readonly parentAcl: readonly Acl[];
 }

@@ -1,13 +1,13 @@
 /**
- * The lists of children that were asked for last, as they go out (Apache's ResponseCache): when a member joins a group,
- * all who watch it ask for the same list at once. Must hold: a list is forgotten when a child comes or goes.
+ * Caches the encoded child lists of recent getChildren requests (Apache's ResponseCache). When a member joins a group,
+ * all watchers request the same list at once. An entry must be invalidated whenever a child is added or removed.
  */
 
 const LISTS_MAX = 400;
 const BYTES_MAX = 8 * 1024 * 1024;
 
 export class ChildrenCache {
-  /** By the parent's id, the oldest first. */
+  /** The lists by parent id, oldest first. */
   readonly #lists = new Map<number, Uint8Array>();
   #bytes = 0;
 
@@ -15,7 +15,7 @@ export class ChildrenCache {
     return this.#lists.get(parent);
   }
 
-  /** Keeps a list that is not there yet, unless it alone is beyond the bound. */
+  /** Caches a list that is not cached yet, unless it alone exceeds the size limit. */
   keep(parent: number, list: Uint8Array): void {
     if (list.length > BYTES_MAX) return;
     this.#lists.set(parent, list);

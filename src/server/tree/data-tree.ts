@@ -1,6 +1,6 @@
 /**
- * The data tree (Apache's DataTree): what every server of an ensemble has the same of. In: transactions. Out: the
- * result of each for its reply, and the changes for the watches, in the order in which Apache triggers them.
+ * The znode tree that every server in an ensemble replicates (Apache's DataTree). Applying a transaction returns the
+ * result for the reply and the changes for watches, in the order in which Apache triggers them.
  */
 
 import { invariant } from '../../core/base/invariant.ts';
@@ -15,11 +15,11 @@ import { Field, NONE, ROOT, type NodeId } from './node-records.ts';
 import { TreeState, type Moment } from './tree-state.ts';
 
 export interface DataTreeOptions {
-  /** Whether TTL nodes are on (zookeeper.extendedTypesEnabled). */
+  /** Whether TTL znodes are enabled (zookeeper.extendedTypesEnabled). */
   readonly extendedTypes: boolean;
-  /** zookeeper.digest.enabled; without it `digest` stays 0. */
+  /** The value of zookeeper.digest.enabled. If it is false, `digest` stays 0. */
   readonly digestEnabled: boolean;
-  /** Any 32-bit number, best a random one: makes collisions of node names unpredictable from outside. */
+  /** A 32-bit seed for hashing znode names. A random seed keeps clients from predicting collisions. */
   readonly hashSeed?: number;
 }
 
@@ -28,9 +28,12 @@ type CreateBody = Extract<TxnBody, { readonly type: 1 | 15 | 19 | 21 }>;
 const NOTHING_DONE: ApplyResult = { type: -1, err: 0 };
 
 export class DataTree implements Tree {
-  /** For the loader and the scan of this folder. */
+  /** The internal state, which is exposed only for the snapshot loader and the tree scan. */
   readonly state: TreeState;
-  /** The last transaction applied; a snapshot's zxid after loading; epoch and 0 when a leader begins its epoch. */
+  /**
+   * The zxid of the last applied transaction or of the loaded snapshot. When a leader starts an epoch, its counter part
+   * is 0.
+   */
   lastZxid = 0n;
 
   constructor(options: DataTreeOptions) {
@@ -42,7 +45,7 @@ export class DataTree implements Tree {
     return this.state.digest.value;
   }
 
-  /** As Apache counts: the root twice, once as "" and once as "/". */
+  /** The number of znodes as Apache counts them, with the root counted twice (as "" and as "/"). */
   get nodeCount(): number {
     return this.state.store.count + 1;
   }
@@ -55,12 +58,12 @@ export class DataTree implements Tree {
     return this.state.owners.ephemeralCount;
   }
 
-  /** How many different ACLs the nodes have. */
+  /** The number of distinct ACLs in use. */
   get aclCount(): number {
     return this.state.acls.size;
   }
 
-  /** Bytes of memory that the nodes take, outside the garbage collector's heap. */
+  /** The size of the buffers that store the znodes outside the JavaScript heap. */
   get heldBytes(): number {
     return this.state.store.heldBytes;
   }
@@ -128,7 +131,7 @@ export class DataTree implements Tree {
     return this.state.store.encodedChildren(this.state.find(path));
   }
 
-  /** In the order in which they were created, as far as one process has seen it. */
+  /** Returns the child names in the order in which this process added them. */
   children(path: string): readonly string[] | undefined {
     const { store } = this.state;
     const parent = this.state.find(path);
@@ -164,7 +167,7 @@ export class DataTree implements Tree {
     return this.#paths(this.state.owners.ttlNodes);
   }
 
-  /** The deepest path at or above this one that has a quota (Quotas, PathTrie). */
+  /** Returns the path itself or its closest ancestor that has a quota (Quotas, PathTrie). */
   quotaAbove(path: string): string | undefined {
     return this.state.quotas.above(path);
   }
@@ -178,17 +181,17 @@ export class DataTree implements Tree {
   }
 
   /**
-   * What /zookeeper/config tells: each member of an ensemble writes its own, outside of transactions
+   * Sets the data of /zookeeper/config. Each member does this locally, without a transaction
    * (ZKDatabase.initConfigInZKDatabase).
    *
-   * @param version the configuration's
-   * @param timeMs the wall clock
+   * @param version The version of the configuration.
+   * @param timeMs The current wall-clock time.
    */
   setConfig(text: Uint8Array, version: bigint, timeMs: bigint): void {
     this.state.setData(CONFIG_PATH, text, -1, { zxid: version, timeMs, changes: null });
   }
 
-  /** As `apply`, for a log that is replayed: nobody waits for a reply or watches. */
+  /** Applies a transaction during log replay, without building a result or collecting changes. */
   replay(txn: Transaction): void {
     this.#apply(txn.header, txn.body, { zxid: txn.header.zxid, timeMs: txn.header.timeMs, changes: null });
     this.#reached(txn.header.zxid);
@@ -247,7 +250,10 @@ export class DataTree implements Tree {
     return { type, err: 0, path, stat: this.#stat(id), data };
   }
 
-  /** One failed part turns all into errors: 0 before it, its code, RuntimeInconsistency after it (DataTree.processTxn). */
+  /**
+   * If one operation failed, all results are errors: 0 for earlier operations, its own code, and RuntimeInconsistency
+   * for later ones (DataTree.processTxn).
+   */
   #multi(header: TxnHeader, parts: readonly TxnBody[], moment: Moment): ApplyResult {
     if (!parts.some((part) => part.type === -1)) {
       return { type: 14, err: 0, parts: parts.map((part) => this.#apply(header, part, moment)) };
@@ -263,7 +269,10 @@ export class DataTree implements Tree {
     return { type: 14, err: 0, parts: results };
   }
 
-  /** The paths of the transaction first, in its order; then what this session still has (DataTree.killSession). */
+  /**
+   * Deletes the listed paths in order, and then any ephemeral znodes that the session still owns
+   * (DataTree.killSession).
+   */
   #closeSession(sessionId: bigint, paths: readonly string[] | null, moment: Moment): void {
     for (const path of paths ?? []) this.state.delete(path, moment);
     for (const path of this.ephemeralsOf(sessionId)) this.state.delete(path, moment);
@@ -295,7 +304,7 @@ export class DataTree implements Tree {
   }
 }
 
-/** The `ephemeralOwner` that a creation stores. */
+/** Returns the `ephemeralOwner` that a create transaction stores. */
 export function ownerOf(header: TxnHeader, body: CreateBody): bigint {
   if (body.type === 19) return CONTAINER_OWNER;
   if (body.type === 21) return ttlOwner(body.ttlMs);

@@ -1,4 +1,7 @@
-/** The running sum of the nodes' digests, mod 2^64, in two halves so that moving it makes no bigint (Apache's AdHash). */
+/**
+ * The sum of all znode digests modulo 2^64 (Apache's AdHash). It is stored as two 32-bit halves, so that updates
+ * allocate no bigint.
+ */
 
 const HALF = 0x1_0000_0000;
 const halves = new DataView(new ArrayBuffer(8));
@@ -12,14 +15,17 @@ export class DigestSum {
     this.enabled = enabled;
   }
 
-  /** Signed 64-bit, as the log and proposals carry it; 0 when digests are off. */
+  /** The sum as a signed 64-bit integer, the form used in logs and proposals. It is 0 if digests are disabled. */
   get value(): bigint {
     halves.setUint32(0, this.#high);
     halves.setUint32(4, this.#low);
     return halves.getBigInt64(0);
   }
 
-  /** @param removed a node's digest before (0: it was not there) @param added its digest after (0: it is gone) */
+  /**
+   * @param removed The znode's previous digest, or 0 if it is new.
+   * @param added The znode's new digest, or 0 if it was deleted.
+   */
   move(removed: number, added: number): void {
     let low = this.#low + (added - removed);
     if (low < 0) {

@@ -1,8 +1,7 @@
 /**
- * The nodes' memory: fixed records in large buffers, linked as a tree, found by (parent, name) through one hash table.
- * No object, string or bigint is kept for a node, so a million of them cost the garbage collector nothing. A node that
- * was never changed since it was created, and never had a child, does without the second half of its fields.
- * In: ids and field values. Out: the same. Knows nothing of transactions, versions or rules.
+ * Stores znodes as fixed-size records in large buffers, linked as a tree and indexed by (parent, name) in one hash
+ * table. No per-znode objects exist, so a million znodes add no garbage collection cost. A znode gets an extension
+ * record for its remaining fields only once it is modified or gains a child.
  */
 
 import { crc32 } from '../../core/base/checksum.ts';
@@ -13,16 +12,16 @@ import { ByteHeap } from './byte-heap.ts';
 import { ChildrenCache } from './children-cache.ts';
 import { RecordSlab } from './record-slab.ts';
 
-/** A node's place in the store; used again after the node is gone. */
+/** The index of a znode's record. It is reused after the znode is deleted. */
 export type NodeId = number;
 
 export const NONE: NodeId = -1;
 export const ROOT: NodeId = 0;
 
-/** Where the fields of the second half begin. */
+/** Field offsets from this value upward belong to the extension record. */
 const MORE = 64;
 
-/** A node's fields. Those of the second half have values of their own only once they differ from what creation gave. */
+/** The byte offsets of a znode's fields. Extension fields are stored only once they differ from their defaults. */
 export const Field = {
   czxid: 0,
   ctime: 8,
@@ -42,17 +41,17 @@ export type IntField = 16 | 96 | 100 | 104 | 108;
 
 const PARENT = 20;
 const NEXT = 24;
-/** The sibling before; of the first child, the last one. */
+/** The previous sibling. The first child points to the last one. */
 const PREV = 28;
 const NAME = 32;
 const NAME_BYTES = 36;
 const DATA = 40;
-/** -1 for null */
+/** The length of the data, or -1 for null data. */
 const DATA_BYTES = 44;
-/** CRC-32 of path and data. */
+/** The CRC-32 of the path and the data. */
 const CONTENT = 48;
 const HASH_NEXT = 52;
-/** The second half: its id plus one, 0 for none. */
+/** The id of the extension record plus one, or 0 if there is none. */
 const MORE_ID = 56;
 const NODE_BYTES = 60;
 const FIRST = 112;
@@ -60,7 +59,7 @@ const MORE_BYTES = 52;
 
 const CHUNK_SHIFT = 11;
 const BUCKETS_MIN = 1024;
-/** The parent of a record that is no node. */
+/** The parent value that marks a freed record. */
 const GONE = -2;
 const NO_CHILDREN = new Uint8Array(4);
 const listWriter = new JuteWriter();
@@ -77,18 +76,18 @@ export class NodeRecords {
   #buckets = new Int32Array(BUCKETS_MIN).fill(NONE);
   #count = 0;
 
-  /** @param seed makes collisions of the hash unpredictable from outside */
+  /** @param seed The hash seed, which keeps clients from predicting collisions. */
   constructor(seed: number) {
     this.#seed = seed;
     this.#blank(NONE);
   }
 
-  /** Nodes, the root counted once. */
+  /** The number of znodes, counting the root once. */
   get count(): number {
     return this.#count;
   }
 
-  /** Bytes of all buffers. */
+  /** The total size of all buffers. */
   get heldBytes(): number {
     return this.#nodes.heldBytes + this.#more.heldBytes + this.#buckets.byteLength + this.#heap.heldBytes;
   }
@@ -101,7 +100,7 @@ export class NodeRecords {
     return this.#nodes.long(id, field === Field.mtime ? Field.ctime : Field.czxid);
   }
 
-  /** czxid and ctime must be set before all others: mzxid, pzxid and mtime begin with their values. */
+  /** Set czxid and ctime first, because mzxid, pzxid and mtime default to their values. */
   setLong(id: NodeId, field: LongField, value: bigint): void {
     if (field < MORE) this.#nodes.setLong(id, field, value);
     else if (this.#nodes.int(id, MORE_ID) !== 0 || this.long(id, field) !== value)
@@ -126,12 +125,12 @@ export class NodeRecords {
     return more === 0 ? NONE : this.#more.int(more - 1, FIRST - MORE);
   }
 
-  /** The sibling that came after it, or NONE. */
+  /** Returns the next sibling in creation order, or NO_NODE. */
   nextSibling(id: NodeId): NodeId {
     return this.#nodes.int(id, NEXT);
   }
 
-  /** The node after this one when a subtree is walked, parents first; NONE after the last. */
+  /** Returns the next znode in a preorder walk of the subtree at `top`, or NO_NODE after the last one. */
   nextBelow(id: NodeId, top: NodeId): NodeId {
     const child = this.firstChild(id);
     if (child !== NONE) return child;
@@ -142,7 +141,7 @@ export class NodeRecords {
     return NONE;
   }
 
-  /** The child of this name, given as bytes[from, to); NONE when there is none. */
+  /** Returns the child whose name is bytes[from, to), or NO_NODE if there is none. */
   find(parent: NodeId, bytes: Uint8Array, from: number, to: number): NodeId {
     let id = this.#buckets[this.#bucket(parent, bytes, from, to)] as NodeId;
     while (id !== NONE) {
@@ -152,7 +151,7 @@ export class NodeRecords {
     return NONE;
   }
 
-  /** Adds a child that is not there, last among its siblings; all its fields are 0, its data null. */
+  /** Adds a new child as the last sibling. Its fields are 0 and its data is null. The name must not exist yet. */
   add(parent: NodeId, bytes: Uint8Array, from: number, to: number): NodeId {
     if (this.#count >= this.#buckets.length) this.#rehash(this.#buckets.length * 2);
     const id = this.#blank(parent);
@@ -164,7 +163,7 @@ export class NodeRecords {
     return id;
   }
 
-  /** Takes a node without children out. */
+  /** Removes a znode that has no children. */
   remove(id: NodeId): void {
     invariant(this.firstChild(id) === NONE && id !== ROOT, `node ${id} cannot be taken out`);
     this.#unchain(id);
@@ -180,7 +179,7 @@ export class NodeRecords {
     this.#nodes.free(id);
   }
 
-  /** True while this record is a child of that one. */
+  /** Returns whether the record is currently a child of `parent`. */
   isChildOf(id: NodeId, parent: NodeId): boolean {
     return this.#nodes.int(id, PARENT) === parent;
   }
@@ -191,12 +190,12 @@ export class NodeRecords {
     return decodeUtf8(this.#heap.chunkOf(ref), at, at + this.#nodes.int(id, NAME_BYTES));
   }
 
-  /** The name as UTF-8, in place: good until the node is removed. */
+  /** Returns a view of the UTF-8 name, which is valid until the znode is removed. */
   nameBytes(id: NodeId): Uint8Array {
     return this.#heap.view(this.#nodes.int(id, NAME), this.#nodes.int(id, NAME_BYTES));
   }
 
-  /** The names of its children as Jute's vector of strings. Not to be written to. */
+  /** Returns the child names encoded as a Jute vector of strings. The caller must not modify the result. */
   encodedChildren(parent: NodeId): Uint8Array {
     const known = this.firstChild(parent) === NONE ? NO_CHILDREN : this.#lists.get(parent);
     if (known !== undefined) return known;
@@ -208,41 +207,41 @@ export class NodeRecords {
     return list;
   }
 
-  /** -1 for null. */
+  /** Returns the length of the data, or -1 for null data. */
   dataLength(id: NodeId): number {
     return this.#nodes.int(id, DATA_BYTES);
   }
 
-  /** A copy that stays as it is. */
+  /** Returns a copy of the data that later changes do not affect. */
   data(id: NodeId): Uint8Array | null {
     const length = this.dataLength(id);
     return length < 0 ? null : this.#heap.copy(this.#nodes.int(id, DATA), length);
   }
 
-  /** In place: good until the data is set again or the node removed. */
+  /** Returns a view of the data, which is valid until the data is replaced or the znode is removed. */
   dataView(id: NodeId): Uint8Array | null {
     const length = this.dataLength(id);
     return length < 0 ? null : this.#heap.view(this.#nodes.int(id, DATA), length);
   }
 
-  /** Keeps a copy. */
+  /** Stores a copy of the data. */
   setData(id: NodeId, data: Uint8Array | null): void {
     this.#freeData(id);
     this.#nodes.setInt(id, DATA, data === null ? 0 : this.#heap.put(data));
     this.#nodes.setInt(id, DATA_BYTES, data === null ? -1 : data.length);
   }
 
-  /** As `setContent` was told, unsigned. */
+  /** Returns the checksum from `setContent` as an unsigned integer. */
   content(id: NodeId): number {
     return this.#nodes.int(id, CONTENT) >>> 0;
   }
 
-  /** What `digest` goes on from: CRC-32 of path and data. */
+  /** Stores the CRC-32 of the path and data, from which `digest` continues. */
   setContent(id: NodeId, checksum: number): void {
     this.#nodes.setInt(id, CONTENT, checksum | 0);
   }
 
-  /** The node's digest (DigestCalculator) from its content checksum and its fields as they are now: unsigned, 32 bits. */
+  /** Computes the unsigned 32-bit digest from the content checksum and the current fields (DigestCalculator). */
   digest(id: NodeId): number {
     const nodes = this.#nodes;
     nodes.copyLong(id, Field.czxid, digestedView, 0);
@@ -266,13 +265,13 @@ export class NodeRecords {
     return crc32(digested, this.#nodes.int(id, CONTENT));
   }
 
-  /** A field of the second half; 0 where there is none. */
+  /** Reads an extension field. Returns 0 if the znode has no extension record. */
   #moreInt(id: NodeId, field: number): number {
     const more = this.#nodes.int(id, MORE_ID);
     return more === 0 ? 0 : this.#more.int(more - 1, field - MORE);
   }
 
-  /** The node's second half, made if it is not there, with what the node had without it. */
+  /** Returns the id of the znode's extension record, creating it with the default values if necessary. */
   #secondHalf(id: NodeId): number {
     const there = this.#nodes.int(id, MORE_ID);
     if (there !== 0) return there - 1;
@@ -329,7 +328,7 @@ export class NodeRecords {
     this.#more.setInt(more, Field.childCount - MORE, this.#more.int(more, Field.childCount - MORE) - 1);
   }
 
-  /** FNV-1a over the name, begun with the parent's id, mixed at the end so that the low bits are good. */
+  /** Hashes the name with FNV-1a, seeded with the parent's id. The final mix spreads the low bits. */
   #bucket(parent: NodeId, bytes: Uint8Array, from: number, to: number): number {
     let hash = Math.imul(parent ^ this.#seed, 0x9e3779b1) ^ 0x811c9dc5;
     for (let i = from; i < to; i++) hash = Math.imul(hash ^ (bytes[i] as number), 0x01000193);

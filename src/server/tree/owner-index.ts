@@ -1,4 +1,4 @@
-/** Which nodes belong to a session, and which are containers or have a time to live (EphemeralType). */
+/** Indexes ephemeral znodes by session, and tracks the container and TTL znodes (EphemeralType). */
 
 import { ownerKind } from '../../core/model/create-mode.ts';
 import type { NodeId } from './node-records.ts';
@@ -18,7 +18,7 @@ export class OwnerIndex {
     return this.#ephemeralCount;
   }
 
-  /** @param owner as stored in the node */
+  /** @param owner The znode's stored ephemeralOwner. */
   add(id: NodeId, owner: bigint): void {
     if (owner === 0n) return;
     const kind = ownerKind(owner, this.#extendedTypes);
@@ -45,7 +45,7 @@ export class OwnerIndex {
     }
   }
 
-  /** What clients are shown: 0 for container and TTL nodes. */
+  /** Returns the ephemeralOwner that clients see, which is 0 for container and TTL znodes. */
   shownOwner(owner: bigint): bigint {
     return owner !== 0n && ownerKind(owner, this.#extendedTypes) === 'session' ? owner : 0n;
   }

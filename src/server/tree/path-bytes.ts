@@ -1,17 +1,16 @@
-/** A path as UTF-8 in a buffer that is used again and again: looking a node up makes no garbage. */
+/** Holds a UTF-8 path in a reusable buffer, so that looking up a znode allocates nothing. */
 
 import { encodeUtf8 } from '../../core/base/text.ts';
 
 const SLASH = 0x2f;
 const START_BYTES = 256;
-/** "/zookeeper/" */
 const SYSTEM_PREFIX = encodeUtf8('/zookeeper/');
 
 export class PathBytes {
   bytes = new Uint8Array(START_BYTES);
   length = 0;
 
-  /** '/' is kept as the empty path. */
+  /** Stores a path. The root '/' is stored as the empty path. */
   set(path: string): void {
     if (path === '/') {
       this.length = 0;
@@ -35,21 +34,21 @@ export class PathBytes {
     this.length = path.length;
   }
 
-  /** Where the last slash is; -1 when there is none. */
+  /** Returns the index of the last slash, or -1 if there is none. */
   lastSlash(): number {
     let at = this.length - 1;
     while (at >= 0 && this.bytes[at] !== SLASH) at--;
     return at;
   }
 
-  /** Whether bytes[0, end) is a path that the digest leaves out: below /zookeeper/. */
+  /** Returns whether the path in bytes[0, end) is below /zookeeper/ and so is excluded from the digest. */
   isSystem(end: number): boolean {
     if (end < SYSTEM_PREFIX.length) return false;
     for (let i = 0; i < SYSTEM_PREFIX.length; i++) if (this.bytes[i] !== SYSTEM_PREFIX[i]) return false;
     return true;
   }
 
-  /** The path's length as UTF-16 counts it: one for each sequence, two for one of four bytes. */
+  /** Returns the path's length in UTF-16 code units. A four-byte UTF-8 sequence counts as two. */
   units(): number {
     let units = 0;
     for (let i = 0; i < this.length; i++) {
@@ -59,7 +58,7 @@ export class PathBytes {
     return units;
   }
 
-  /** Adds `/name` at the end. */
+  /** Appends `/name` to the path. */
   push(name: Uint8Array): void {
     this.#room(this.length + 1 + name.length);
     this.bytes[this.length] = SLASH;

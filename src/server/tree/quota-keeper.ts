@@ -1,6 +1,7 @@
 /**
- * Keeps the counts of quota'd subtrees, as every Apache server does on its own while it applies transactions: the
- * stats nodes' data changes, and nothing else (DataTree.updateQuotaStat, updateQuotaForPath, setupQuota).
+ * Maintains the usage of subtrees that have a quota. As in Apache's server, each server does this locally while it
+ * applies transactions, and changes only the data of the stats znodes (DataTree.updateQuotaStat, updateQuotaForPath,
+ * setupQuota).
  */
 
 import { NONE, type NodeId, type NodeRecords } from './node-records.ts';
@@ -21,12 +22,12 @@ export class QuotaKeeper {
     this.#nodes = nodes;
   }
 
-  /** The deepest path at or above this one that has a quota. */
+  /** Returns the path itself or its closest ancestor that has a quota. */
   above(path: string): string | undefined {
     return this.#paths.above(path);
   }
 
-  /** @param bytes the new node's data */
+  /** @param bytes The data size of the new znode. */
   created(path: string, bytes: number): void {
     const limited = limitedPath(path);
     if (limited !== null) this.#paths.add(limited);
@@ -35,14 +36,14 @@ export class QuotaKeeper {
     this.moved(path, bytes, 1);
   }
 
-  /** @param bytes the node's data */
+  /** @param bytes The data size of the deleted znode. */
   deleted(path: string, bytes: number): void {
     const limited = limitedPath(path);
     if (limited !== null) this.#paths.delete(limited);
     this.moved(path, -bytes, -1);
   }
 
-  /** Bytes and nodes that came (or went, negative) at a path. */
+  /** Adds to the byte and znode counts of the quota that covers the path. Negative values subtract. */
   moved(path: string, bytes: number, count: number): void {
     const above = this.#paths.above(path);
     if (above === undefined) return;
@@ -51,7 +52,7 @@ export class QuotaKeeper {
     if (stats !== NONE) store.setData(stats, movedQuota(store.dataView(stats), bytes, count));
   }
 
-  /** Finds every limits node and counts anew, after a snapshot was loaded. */
+  /** Finds all limits znodes and recounts their usage. Call it after loading a snapshot. */
   findAll(): void {
     this.#paths.clear();
     const { store } = this.#nodes;

@@ -1,8 +1,8 @@
-/** Which quota a node counts towards (Apache's PathTrie). */
+/** Finds the quota that a znode counts toward (Apache's PathTrie). */
 
 import { parentPath } from '../../core/model/zpath.ts';
 
-/** The paths that have a limits node. */
+/** The set of paths that have a quota limits znode. */
 export class QuotaPaths {
   readonly #paths = new Set<string>();
 
@@ -22,7 +22,7 @@ export class QuotaPaths {
     this.#paths.clear();
   }
 
-  /** The deepest path with a quota at or above this one. */
+  /** Returns the path itself or its closest ancestor that has a quota. */
   above(path: string): string | undefined {
     if (this.#paths.size === 0) return undefined;
     for (let at: string | null = path; at !== null && at !== '/'; at = parentPath(at)) {

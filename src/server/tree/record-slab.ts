@@ -1,6 +1,6 @@
-/** Records of one size in large buffers: taken, given back, read and written by field; nothing for the garbage collector. */
+/** A slab allocator for fixed-size records. Records live in large buffers, so they add no garbage collection cost. */
 
-/** A record's place; used again after it was given back. Begins with 0. */
+/** The index of a record, starting at 0. It is reused after the record is freed. */
 export type RecordId = number;
 
 const NO_RECORD = -1;
@@ -13,7 +13,10 @@ export class RecordSlab {
   #top = 0;
   #freeHead: RecordId = NO_RECORD;
 
-  /** @param recordBytes a multiple of 4 @param shift 2^shift records to a buffer */
+  /**
+   * @param recordBytes The record size, which must be a multiple of 4.
+   * @param shift Each buffer holds 2^shift records.
+   */
   constructor(recordBytes: number, shift: number) {
     this.#recordBytes = recordBytes;
     this.#shift = shift;
@@ -24,12 +27,12 @@ export class RecordSlab {
     return this.#views.length * (this.#recordBytes << this.#shift);
   }
 
-  /** All ids ever taken are below this. */
+  /** An exclusive upper bound of all ids that have ever been allocated. */
   get top(): number {
     return this.#top;
   }
 
-  /** A record of zeros. */
+  /** Allocates a record that is filled with zeros. */
   take(): RecordId {
     const free = this.#freeHead;
     if (free !== NO_RECORD) {
@@ -43,7 +46,7 @@ export class RecordSlab {
     return this.#top++;
   }
 
-  /** Its first four bytes are overwritten; the rest stays until it is taken again. */
+  /** Frees a record. Its first four bytes are overwritten, and the rest is unchanged until it is reused. */
   free(id: RecordId): void {
     this.setInt(id, 0, this.#freeHead);
     this.#freeHead = id;
@@ -61,7 +64,7 @@ export class RecordSlab {
     return (this.#views[id >>> this.#shift] as DataView).getBigInt64((id & this.#mask) * this.#recordBytes + field);
   }
 
-  /** Writes a long's eight bytes into another piece of memory, without making a bigint of them. */
+  /** Copies an 8-byte field to another buffer without allocating a bigint. */
   copyLong(id: RecordId, field: number, to: DataView, at: number): void {
     const view = this.#views[id >>> this.#shift] as DataView;
     const from = (id & this.#mask) * this.#recordBytes + field;

@@ -1,4 +1,4 @@
-/** Sessions as the log and snapshots know them: id and timeout. Deadlines and connections are others' business. */
+/** The persistent part of the sessions: their ids and timeouts. Deadlines and connections are tracked elsewhere. */
 
 import type { Transaction } from '../txn/transaction.ts';
 
@@ -13,7 +13,7 @@ export class SessionTable {
     return this.#timeouts.has(id);
   }
 
-  /** Ids and timeouts (ms), oldest first. */
+  /** Returns each session's id and timeout in milliseconds, oldest first. */
   entries(): IterableIterator<[bigint, number]> {
     return this.#timeouts.entries();
   }
@@ -26,7 +26,7 @@ export class SessionTable {
     return this.#timeouts.delete(id);
   }
 
-  /** Takes in createSession and closeSession; every other transaction changes nothing here. */
+  /** Applies a createSession or closeSession transaction, and ignores all other types. */
   apply(txn: Transaction): void {
     if (txn.body.type === -10) this.add(txn.header.sessionId, txn.body.timeoutMs);
     else if (txn.body.type === -11) this.remove(txn.header.sessionId);

@@ -1,4 +1,4 @@
-/** Fills a tree from the pieces of a snapshot (DataTree.deserialize). */
+/** Builds a tree from the ACLs and znodes of a snapshot (DataTree.deserialize). */
 
 import { WireError } from '../../core/model/errors.ts';
 import type { SnapshotAcl, SnapshotNode } from '../txn/snapshot-content.ts';
@@ -19,7 +19,7 @@ export class TreeLoader {
     this.#state.acls.load(piece);
   }
 
-  /** @throws WireError when its parent did not come before it, or it came already */
+  /** @throws WireError if the znode is a duplicate or its parent has not been loaded. */
   addNode(node: SnapshotNode): void {
     this.#begin();
     const { path, store } = this.#state;
@@ -39,11 +39,15 @@ export class TreeLoader {
     this.#state.startDigest(id, node.data);
     if (id !== ROOT) this.#state.owners.add(id, node.ephemeralOwner);
     const bytes = node.data === null ? 0 : node.data.length;
-    // After a load Apache counts the root's data twice, for it finds the root under "" and under "/".
+    // After loading, Apache counts the root's data twice, because the root is stored as both "" and "/".
     this.#state.addToSize(id === ROOT ? 1 : path.units(), id === ROOT ? 2 * bytes : bytes);
   }
 
-  /** After the last node. @throws WireError when there was no root */
+  /**
+   * Completes the tree after the last znode.
+   *
+   * @throws WireError if the snapshot had no root.
+   */
   finish(): void {
     if (!this.#rootCame) throw new WireError('a snapshot without a root');
     this.#state.acls.purgeUnused();

@@ -1,11 +1,11 @@
-/** The tree as other stages see it. DataTree (data-tree.ts) implements it. */
+/** The interfaces through which the request processors access the tree. DataTree implements them. */
 
 import type { Acl } from '../../core/model/acl.ts';
 import type { Stat } from '../../core/model/stat.ts';
 import type { Transaction } from '../txn/transaction.ts';
 import type { TreeChange } from './changes.ts';
 
-/** A node's stored fields: StatPersisted and ACL (DataNode). */
+/** The stored fields of a znode: its StatPersisted and its ACL (DataNode). */
 export interface NodeFields {
   readonly acl: readonly Acl[];
   readonly czxid: bigint;
@@ -14,10 +14,10 @@ export interface NodeFields {
   readonly ctime: bigint;
   readonly mtime: bigint;
   readonly version: number;
-  /** Stored: the number of creations below it. Clients see 2 * cversion - children. */
+  /** The stored cversion, which counts child creations. Clients see 2 * cversion - childCount. */
   readonly cversion: number;
   readonly aversion: number;
-  /** Stored: session, container mark, or TTL mark and time. */
+  /** The stored owner: a session id, the container marker, or a TTL marker with the time to live. */
   readonly ephemeralOwner: bigint;
   readonly childCount: number;
 }
@@ -26,28 +26,30 @@ export interface NodeView extends NodeFields {
   readonly data: Uint8Array | null;
 }
 
-/** What a read is answered from. */
+/** The data of a znode that is needed to answer a read. */
 export interface ServedNode {
   readonly path: string;
-  /** In place: good until the next transaction. */
+  /** A view of the znode's data, which is valid until the next transaction. */
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[];
   readonly stat: Stat;
 }
 
-/** A node without a copy of its data: what is needed to decide about it. */
+/** A znode's metadata without its data, which is enough to validate a write. */
 export interface NodeSummary extends NodeFields {
-  /** As it was asked for. */
+  /** The path as it was requested. */
   readonly path: string;
-  /** 0 for null. */
+  /** The size of the data, which is 0 for null data. */
   readonly dataBytes: number;
-  /** CRC-32 of path and data, from which its digest goes on; of no meaning where nodes are not digested. */
+  /**
+   * The CRC-32 of the path and data, from which the digest continues. It is meaningless if the znode is not digested.
+   */
   readonly content: number;
-  /** The node's digest; -1 until somebody needs it, and keeps it here. */
+  /** The znode's cached digest, or -1 if it has not been computed yet. */
   digest: number;
 }
 
-/** The outcome of one part, as the reply needs it. */
+/** The result of applying a transaction or one operation of a multi, with the fields that the reply needs. */
 export type ApplyResult =
   | { readonly type: 1 | 15 | 19 | 21; readonly err: 0; readonly path: string; readonly stat: Stat }
   | {
@@ -59,7 +61,7 @@ export type ApplyResult =
     }
   | { readonly type: 2 | 20 | 13 | -10 | -11; readonly err: 0 }
   | { readonly type: 14; readonly err: 0; readonly parts: readonly ApplyResult[] }
-  /** A failed part, or a transaction of type error. */
+  /** A failed operation, or a transaction of type error. */
   | { readonly type: -1; readonly err: number };
 
 export interface Applied {
@@ -67,25 +69,25 @@ export interface Applied {
   readonly changes: readonly TreeChange[];
 }
 
-/** Reads; nothing here changes the tree. */
+/** Read-only access to the znode tree. */
 export interface TreeReader {
   readonly lastZxid: bigint;
-  /** The sum of the digests of all nodes (txn/tree-digest.ts), as a signed 64-bit value. */
+  /** The sum of the digests of all znodes, as a signed 64-bit integer. */
   readonly digest: bigint;
   readonly nodeCount: number;
   readonly dataBytes: number;
   readonly ephemeralCount: number;
-  /** '' is the root as well. */
+  /** Returns a znode with a copy of its data. The path '' also refers to the root. */
   node(path: string): NodeView | undefined;
-  /** '' is the root as well. */
+  /** Returns a znode's metadata. The path '' also refers to the root. */
   summary(path: string): NodeSummary | undefined;
-  /** As clients see it. */
+  /** Returns the stat in the form that clients see. */
   stat(path: string): Stat | undefined;
   served(path: string): ServedNode | undefined;
   children(path: string): readonly string[] | undefined;
-  /** The names below a node that is there, as Jute's vector of strings. */
+  /** Returns the child names of an existing znode, encoded as a Jute vector of strings. */
   encodedChildren(path: string): Uint8Array;
-  /** Every descendant, the node itself not counted. */
+  /** Returns the number of descendants, excluding the znode itself. */
   allChildrenNumber(path: string): number;
   ephemeralsOf(sessionId: bigint): readonly string[];
   sessionsWithEphemerals(): readonly bigint[];
@@ -94,6 +96,6 @@ export interface TreeReader {
 }
 
 export interface Tree extends TreeReader {
-  /** Applies it, whatever it says: decisions were made before. Replay of what is there already changes nothing. */
+  /** Applies a transaction without validating it. Replaying a transaction that is already applied changes nothing. */
   apply(txn: Transaction): Applied;
 }

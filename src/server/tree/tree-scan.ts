@@ -1,7 +1,7 @@
 /**
- * Walks the whole tree, parents first, while it goes on changing: what a fuzzy snapshot is made of. A node created
- * after the walk began is left out, for the replay brings it; a node changed meanwhile comes as it is when its turn
- * comes. Every ACL it names was there when the walk began.
+ * Walks the tree in preorder while it keeps changing, to produce a fuzzy snapshot. Znodes created after the walk
+ * started are skipped, because the log replay adds them. A modified znode is reported in its current state, but always
+ * with an ACL that existed when the walk started.
  */
 
 import { invariant } from '../../core/base/invariant.ts';
@@ -12,7 +12,7 @@ import type { TreeState } from './tree-state.ts';
 
 interface Level {
   readonly parent: NodeId;
-  /** Where the parent's path ends. */
+  /** The length in bytes of the parent's path. */
   readonly pathLength: number;
   readonly children: Int32Array;
   next: number;
@@ -25,14 +25,14 @@ export class TreeScan {
   readonly #state: TreeState;
   readonly #zxid: bigint;
   readonly #lastKey: bigint;
-  /** Keys that nodes had before their ACL was replaced meanwhile. */
+  /** The original ACL keys of the znodes whose ACL was replaced during the walk. */
   readonly #oldKeys = new Map<NodeId, bigint>();
   readonly #path = new PathBytes();
   readonly #onAcl = (id: NodeId, oldKey: bigint): void => {
     if (oldKey <= this.#lastKey && !this.#oldKeys.has(id)) this.#oldKeys.set(id, oldKey);
   };
 
-  /** @param zxid the tree's last transaction */
+  /** @param zxid The tree's last zxid at the start of the walk. */
   constructor(state: TreeState, zxid: bigint) {
     this.#state = state;
     this.#zxid = zxid;
@@ -41,12 +41,12 @@ export class TreeScan {
     state.aclListeners.add(this.#onAcl);
   }
 
-  /** Ends it; the tree stops keeping track. */
+  /** Ends the scan and stops tracking ACL changes. */
   release(): void {
     this.#state.aclListeners.delete(this.#onAcl);
   }
 
-  /** The same object again and again, with the next node in it. */
+  /** Yields every znode. The same object is reused for each one. */
   *nodes(): IterableIterator<SnapshotNode> {
     const { store } = this.#state;
     const node = blankNode();
@@ -60,7 +60,7 @@ export class TreeScan {
         continue;
       }
       const id = level.children[level.next++] as NodeId;
-      // Gone meanwhile, and its id perhaps in use again; but whoever has it now is newer than the walk.
+      // Skip a znode that was deleted. If its id has been reused, the new znode is newer than the walk.
       if (!store.isChildOf(id, level.parent) || store.long(id, Field.czxid) > this.#zxid) continue;
       this.#path.length = level.pathLength;
       this.#path.push(store.nameBytes(id));
@@ -96,7 +96,7 @@ export class TreeScan {
     return node;
   }
 
-  /** The replay sets the new one; until then the node must not be open to others than before. */
+  /** Returns the previous ACL key, so that access stays unchanged until the log replay sets the new ACL. */
   #oldKey(id: NodeId): bigint {
     const key = this.#oldKeys.get(id);
     invariant(key !== undefined, `node ${id} has an ACL that nobody set`);

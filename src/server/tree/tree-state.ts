@@ -1,7 +1,7 @@
 /**
- * The tree and everything that must change with it: ACL uses, owners, quota counts, digest, sizes. In: one change at a
- * time, already decided. Out: what watches need to know. It never asks whether a change is allowed, and a change that
- * is there already (the replay of a log over a fuzzy snapshot) is taken as Apache's DataTree takes it.
+ * The znode tree and all data derived from it: ACL references, owners, quota usage, the digest and sizes. It applies
+ * changes without validating them, and records them for watches. A change that is already present, as in a log replay
+ * over a fuzzy snapshot, is handled as in Apache's DataTree.
  */
 
 import { crc32 } from '../../core/base/checksum.ts';
@@ -22,18 +22,20 @@ export interface TreeStateOptions {
   readonly hashSeed: number;
 }
 
-/** A creation, made definite. */
+/** The fully resolved arguments for creating a znode. */
 export interface Creation {
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[];
-  /** As stored: session, container mark, TTL mark and time, or 0. */
+  /** The stored owner: a session id, the container marker, a TTL marker with the time to live, or 0. */
   readonly owner: bigint;
-  /** -1: one more than the parent has. */
+  /** The parent's new cversion, or -1 to increment its current value. */
   readonly parentCVersion: number;
 }
 
-/** The transaction a change belongs to, and where changes are told; null while a log is replayed. */
+/**
+ * The transaction that a change belongs to. `changes` collects the changes for watches, and is null during log replay.
+ */
 export interface Moment {
   readonly zxid: bigint;
   readonly timeMs: bigint;
@@ -42,9 +44,9 @@ export interface Moment {
 
 const SLASH = 0x2f;
 const NO_DATA = new Uint8Array(0);
-/** In the order in which Apache's snapshots have them. */
+/** The system znodes, in the order in which they appear in Apache's snapshots. */
 const SYSTEM_PATHS = ['/zookeeper', CONFIG_PATH, '/zookeeper/quota'];
-/** No digest to move: the node is not digested, or digests are off. */
+/** Marks a znode that has no digest, because it is excluded or digests are disabled. */
 const UNDIGESTED = -1;
 
 export class TreeState {
@@ -52,9 +54,9 @@ export class TreeState {
   readonly owners: OwnerIndex;
   readonly quotas: QuotaKeeper;
   readonly digest: DigestSum;
-  /** The path that was looked up last. */
+  /** The most recently looked up path. */
   readonly path = new PathBytes();
-  /** Told of a node whose ACL is about to be replaced, and of the key it has (running scans). */
+  /** Called with a znode and its ACL key before the ACL is replaced. Running tree scans register here. */
   readonly aclListeners = new Set<(id: NodeId, oldKey: bigint) => void>();
   readonly #hashSeed: number;
   #store: NodeRecords;
@@ -78,7 +80,7 @@ export class TreeState {
     return this.#store;
   }
 
-  /** Characters of all paths plus bytes of all data, as Apache's approximate_data_size counts them. */
+  /** The total length of all paths plus the size of all data, like Apache's approximate_data_size. */
   get dataBytes(): number {
     return this.#dataBytes;
   }
@@ -87,13 +89,13 @@ export class TreeState {
     this.#dataBytes += pathLength + bytes;
   }
 
-  /** The node at a path; NONE when there is none, or when it is no path. */
+  /** Returns the znode at the path, or NO_NODE if it does not exist or the path is invalid. */
   find(path: string): NodeId {
     this.path.set(path);
     return this.locate(this.path.length);
   }
 
-  /** The node whose path is the first `end` bytes of `this.path`. */
+  /** Returns the znode whose path is the first `end` bytes of `this.path`. */
   locate(end: number): NodeId {
     const { bytes } = this.path;
     if (end > 0 && bytes[0] !== SLASH) return NONE;
@@ -107,7 +109,6 @@ export class TreeState {
     return id;
   }
 
-  /** The path of a node. */
   pathOf(id: NodeId): string {
     if (id === ROOT) return '/';
     let path = '';
@@ -120,9 +121,9 @@ export class TreeState {
   }
 
   /**
-   * DataTree.createNode.
+   * Creates a znode (DataTree.createNode).
    *
-   * @returns the node's id, or a negative error code: NoNode without a parent, NodeExists when it is there already
+   * @returns The znode's id, or a negative error code: NoNode if the parent is missing, NodeExists if the znode exists.
    */
   create(creation: Creation, moment: Moment): number {
     const { path } = this;
@@ -147,9 +148,10 @@ export class TreeState {
   }
 
   /**
-   * DataTree.deleteNode. The parent's pzxid moves even when the node is gone already, as Apache does it.
+   * Deletes a znode (DataTree.deleteNode). As in Apache's server, the parent's pzxid is updated even if the znode is
+   * missing.
    *
-   * @returns 0, or NoNode
+   * @returns 0, or the error code NoNode.
    */
   delete(nodePath: string, moment: Moment): number {
     const { path } = this;
@@ -166,7 +168,7 @@ export class TreeState {
     const id = store.find(parent, path.bytes, slash + 1, path.length);
     if (id === NONE) return ErrorCode.NoNode;
     const acl = this.acl(id);
-    // Only in a replay: the fuzzy snapshot has a later node of this name, whose children came after this deletion.
+    // Children exist here only during replay, if the fuzzy snapshot holds a later znode with the same path.
     if (store.firstChild(id) !== NONE) this.#deleteDescendants(id, { ...moment, changes: null });
     path.set(nodePath);
     const before = this.#digestOf(id, path.length);
@@ -181,7 +183,7 @@ export class TreeState {
     return 0;
   }
 
-  /** DataTree.setData. @returns the node's id, or NoNode */
+  /** Replaces a znode's data (DataTree.setData). Returns the znode's id, or the error code NoNode. */
   setData(nodePath: string, data: Uint8Array | null, version: number, moment: Moment): number {
     const id = this.find(nodePath);
     if (id === NONE) return ErrorCode.NoNode;
@@ -202,7 +204,7 @@ export class TreeState {
     return id;
   }
 
-  /** DataTree.setACL. @returns the node's id, or NoNode */
+  /** Replaces a znode's ACL (DataTree.setACL). Returns the znode's id, or the error code NoNode. */
   setAcl(nodePath: string, acl: readonly Acl[], version: number): number {
     const id = this.find(nodePath);
     if (id === NONE) return ErrorCode.NoNode;
@@ -213,7 +215,7 @@ export class TreeState {
     return id;
   }
 
-  /** Begins to count a node, whose path is `this.path`, with its fields as they are. */
+  /** Adds a znode to the tree digest, using its current fields. Its path must be in `this.path`. */
   startDigest(id: NodeId, data: Uint8Array | null): void {
     if (!this.digest.enabled || this.path.isSystem(this.path.length)) return;
     const named = crc32(this.path.bytes, 0, 0, this.path.length);
@@ -221,7 +223,7 @@ export class TreeState {
     this.digest.move(0, this.#store.digest(id));
   }
 
-  /** Adds the nodes that every tree has, where they are missing (DataTree's constructor, addConfigNode). */
+  /** Creates any missing system znodes (DataTree's constructor and addConfigNode). */
   plantSystemNodes(): void {
     const start: Moment = { zxid: 0n, timeMs: 0n, changes: null };
     for (const path of SYSTEM_PATHS) {
@@ -234,7 +236,7 @@ export class TreeState {
     }
   }
 
-  /** Forgets everything, the system nodes too. */
+  /** Removes all data, including the system znodes. */
   clear(): void {
     this.#store = new NodeRecords(this.#hashSeed);
     this.owners.clear();
@@ -252,11 +254,11 @@ export class TreeState {
     for (const id of descendants.reverse()) this.delete(this.pathOf(id), moment);
   }
 
-  /** Adds the node whose path is `this.path` below a parent. */
+  /** Inserts the znode whose path is in `this.path` under the given parent. */
   #place(parent: NodeId, slash: number, slot: number, creation: Creation, moment: Moment): NodeId {
     const store = this.#store;
     const id = store.add(parent, this.path.bytes, slash + 1, this.path.length);
-    // mzxid, pzxid and mtime begin with the same values.
+    // mzxid, pzxid and mtime default to these values.
     store.setLong(id, Field.czxid, moment.zxid);
     store.setLong(id, Field.ctime, moment.timeMs);
     store.setLong(id, Field.owner, creation.owner);
@@ -285,7 +287,7 @@ export class TreeState {
     this.#store.setInt(id, Field.aclSlot, slot);
   }
 
-  /** The digest of the node whose path is the first `end` bytes of `this.path`. */
+  /** Returns the digest of the znode whose path is the first `end` bytes of `this.path`. */
   #digestOf(id: NodeId, end: number): number {
     return this.digest.enabled && !this.path.isSystem(end) ? this.#store.digest(id) : UNDIGESTED;
   }

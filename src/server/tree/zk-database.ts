@@ -1,6 +1,6 @@
 /**
- * Everything that is durable: the tree and the sessions, filled from snapshot and log, moved by transactions, and
- * checked against the digests that transactions carry (Apache's ZKDatabase and DataTree.compareDigest).
+ * The server's persistent state: the tree and the sessions. It is loaded from a snapshot, updated by transactions, and
+ * verified against the digests in those transactions (Apache's ZKDatabase and DataTree.compareDigest).
  */
 
 import { DIGEST_VERSION } from '../txn/tree-digest.ts';
@@ -28,9 +28,12 @@ export class ZkDatabase implements SnapshotTarget {
   readonly #loader: TreeLoader;
   readonly #history: ZxidDigest[] = [];
   readonly #digestEnabled: boolean;
-  /** From the loaded snapshot: until this zxid the tree is between states, and no digest can be compared. */
+  /**
+   * The digest from the loaded snapshot. The tree is fuzzy until its zxid is reached, so no digest is compared before
+   * that.
+   */
   #expected: ZxidDigest | null = null;
-  /** Whether the tree may have parts of transactions that are still to come. */
+  /** Whether the tree may contain effects of transactions that have not been applied yet. */
   #between = false;
   #mismatches = 0;
   #firstMismatch: bigint | null = null;
@@ -41,41 +44,43 @@ export class ZkDatabase implements SnapshotTarget {
     this.#loader = new TreeLoader(this.tree.state);
   }
 
-  /** How many transactions (or snapshots) carried a digest that the tree did not have after them. */
+  /** The number of transactions and snapshots whose digest did not match the tree. */
   get digestMismatches(): number {
     return this.#mismatches;
   }
 
-  /** The zxid of the first of them, or null. */
+  /** The zxid of the first digest mismatch, or null if there was none. */
   get firstMismatch(): bigint | null {
     return this.#firstMismatch;
   }
 
-  /** The digests after every 128th transaction, oldest first, at most 1024 (the `hash` word). */
+  /** The digests after every 128th transaction, oldest first, for the `hash` command. At most 1024 are kept. */
   get digestHistory(): readonly ZxidDigest[] {
     return this.#history;
   }
 
-  /** The digest that the loaded snapshot announced and that no transaction has reached yet, or null. */
+  /** The digest from the loaded snapshot while its zxid has not been reached, and null otherwise. */
   get awaitedDigest(): ZxidDigest | null {
     return this.#expected;
   }
 
   /**
-   * The tree was sent while it changed, so it may have parts of what comes after it, and no digest can be compared.
+   * Suspends digest checks for a tree that was sent while it was changing and may contain later changes.
    *
-   * @param between false: everything that can have been in it has been replayed
+   * @param isFuzzy Pass false once all transactions that may be in the snapshot have been replayed.
    */
   setBetween(between: boolean): void {
     this.#between = between;
   }
 
-  /** Owners of ephemerals that are no session: a TTL node is one when TTL nodes are off. */
+  /**
+   * Returns the ephemeral owners that are not known sessions. A TTL znode has such an owner if TTL support is disabled.
+   */
   ownersWithoutSession(): readonly bigint[] {
     return this.tree.sessionsWithEphemerals().filter((owner) => !this.sessions.has(owner));
   }
 
-  /** Applies to sessions and tree, and compares the digest. */
+  /** Applies a transaction to the sessions and the tree, and verifies the digest. */
   apply(txn: Transaction): Applied {
     this.sessions.apply(txn);
     const applied = this.tree.apply(txn);
@@ -90,8 +95,8 @@ export class ZkDatabase implements SnapshotTarget {
   }
 
   /**
-   * Begins a snapshot of the state as it is now, to be written while it changes.
-   * The source must be released, or the tree goes on telling it of every ACL that is replaced.
+   * Starts a fuzzy snapshot, which can be written while the state changes. The caller must release the source, or it
+   * keeps tracking ACL changes.
    */
   snapshot(): SnapshotSource {
     const { tree } = this;
@@ -123,12 +128,12 @@ export class ZkDatabase implements SnapshotTarget {
   finish(zxid: bigint, digest: ZxidDigest | null): void {
     this.#loader.finish();
     this.tree.lastZxid = zxid;
-    // A digest older than the name belongs to the epoch before: the snapshot was taken at rest.
+    // A digest older than the snapshot's zxid is from the previous epoch. The tree was idle, so nothing is awaited.
     this.#expected = this.#digestEnabled && digest !== null && digest.zxid >= zxid && digest.zxid > 0n ? digest : null;
     this.#meetExpected(zxid);
   }
 
-  /** Before the first transaction Apache writes 0 for "not known". */
+  /** Before the first transaction the digest is written as 0, which means unknown in Apache's format. */
   #digestNow(): ZxidDigest {
     const zxid = this.tree.lastZxid;
     return { zxid, digestVersion: DIGEST_VERSION, digest: zxid === 0n ? 0n : this.tree.digest };

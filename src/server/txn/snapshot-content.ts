@@ -1,6 +1,6 @@
 /**
- * What a snapshot holds, piece by piece (FileSnap, DataTree.serialize). The tree gives it and takes it back; the log's files are its
- * form on disk, and replication sends the same pieces over the wire. Neither side knows the other.
+ * The contents of a snapshot (FileSnap, DataTree.serialize). These interfaces decouple the tree from the snapshot file
+ * format and from replication, which sends the same data over the network.
  */
 
 import type { Acl } from '../../core/model/acl.ts';
@@ -12,16 +12,16 @@ export interface SnapshotSession {
 }
 
 export interface SnapshotAcl {
-  /** Apache's "long" for the list; nodes name it. Never -1, which stands for world:anyone with all rights. */
+  /** The id by which znodes refer to this ACL. It is never -1, which stands for the open ACL. */
   readonly key: bigint;
   readonly acl: readonly Acl[];
 }
 
-/** One node: StatPersisted, data, and the key of its ACL. */
+/** One znode in a snapshot: its StatPersisted, its data and the key of its ACL. */
 export interface SnapshotNode {
-  /** UTF-8; empty for the root. Valid only until the next node is asked for. */
+  /** The UTF-8 path, which is empty for the root. It is valid only until the next znode is read. */
   readonly path: Uint8Array;
-  /** Valid only until the next node is asked for. */
+  /** The data, which is valid only until the next znode is read. */
   readonly data: Uint8Array | null;
   readonly aclKey: bigint;
   readonly czxid: bigint;
@@ -35,7 +35,7 @@ export interface SnapshotNode {
   readonly pzxid: bigint;
 }
 
-/** A digest and the transaction after which the tree had it. */
+/** The digest of the tree after the transaction with this zxid. */
 export interface ZxidDigest {
   readonly zxid: bigint;
   readonly digestVersion: number;
@@ -43,32 +43,32 @@ export interface ZxidDigest {
 }
 
 /**
- * A state that can be written while it goes on changing: sessions, ACLs, then nodes, a parent before its children.
- * What changes meanwhile may or may not be in; replaying the transactions after `zxid` gives the exact state.
+ * Provides the contents of a fuzzy snapshot: sessions, ACLs, and then znodes with parents first. Concurrent changes may
+ * or may not be included. Replaying the transactions after `zxid` yields the exact state.
  */
 export interface SnapshotSource {
-  /** The last transaction that is certainly in: the snapshot's name. */
+  /** The last transaction that is guaranteed to be included. It appears in the snapshot's file name. */
   readonly zxid: bigint;
   readonly sessions: readonly SnapshotSession[];
   readonly acls: readonly SnapshotAcl[];
   nodes(): IterableIterator<SnapshotNode>;
-  /** To be asked after the last node; null when digests are off. */
+  /** Returns the tree digest, or null if digests are disabled. Call it after reading the last znode. */
   digest(): ZxidDigest | null;
-  /** The last transaction that may be in. To be asked after the last node. */
+  /** Returns the last transaction that may be included. Call it after reading the last znode. */
   lastZxid(): bigint;
-  /** Must be called once, when the writing ended or was given up. */
+  /** Must be called once, after writing has finished or been aborted. */
   release(): void;
 }
 
-/** An empty state to be filled, in the order of a snapshot, and then brought forward by transactions. */
+/** An initially empty state that is loaded from a snapshot and then updated by replaying transactions. */
 export interface SnapshotTarget {
   addSession(session: SnapshotSession): void;
   addAcl(acl: SnapshotAcl): void;
-  /** @throws WireError when its parent has not come before it */
+  /** @throws WireError if the znode's parent has not been added yet. */
   addNode(node: SnapshotNode): void;
-  /** All pieces are in. `digest` is what the snapshot says of itself, to be compared when its zxid is reached. */
+  /** Completes the load. `digest` is the snapshot's own digest, which is verified when its zxid is reached. */
   finish(zxid: bigint, digest: ZxidDigest | null): void;
   replay(txn: Transaction): void;
-  /** The digest that the snapshot announced, while its zxid is not reached: until then the state is between two. */
+  /** The snapshot's digest while its zxid has not been reached, and null otherwise. The state is fuzzy until then. */
   readonly awaitedDigest: ZxidDigest | null;
 }

@@ -1,6 +1,6 @@
 /**
- * Transactions as the log and the quorum write them (SerializeUtils.deserializeTxn, zookeeper.jute):
- * TxnHeader, the record of its type, and since 3.6 a TxnDigest. In: a Transaction or bytes. Out: the other.
+ * Encodes and decodes transactions in the format of the log and the quorum protocol (SerializeUtils.deserializeTxn,
+ * zookeeper.jute): a TxnHeader, the record for its type and, since 3.6, a TxnDigest.
  */
 
 import { invariant } from '../../core/base/invariant.ts';
@@ -16,22 +16,22 @@ import type { Transaction, TxnBody, TxnHeader } from './transaction.ts';
 type TxnPart = Exclude<TxnBody, { readonly type: 14 | -10 | -11 }>;
 
 const HEADER_BYTES = 32;
-/** TxnDigest {int version, long treeDigest} */
+/** The size of a TxnDigest, which is an int (version) and a long (treeDigest). */
 const DIGEST_BYTES = 12;
 const PART_BYTES_MIN = 8;
-/** The parentCVersion of a create from before 3.4.0: count up from what the parent has. */
+/** Creates from before 3.4.0 have no parentCVersion. This value means that the parent's cversion is incremented. */
 const NO_PARENT_CVERSION = -1;
 
 const aclList: Codec<readonly Acl[]> = vector(AclRecord);
 const pathList: Codec<readonly string[]> = vector(ustring);
 
-/** Used for one transaction after another. */
+/** This writer is reused for every transaction. */
 const scratch = new JuteWriter(256);
 
-/** The one that was encoded last: a leader needs it for its log and for each of its learners, one after the other. */
+/** Caches the most recent result, because a leader encodes the same transaction for its log and for each learner. */
 let last: { readonly txn: Transaction; readonly bytes: Uint8Array } | null = null;
 
-/** The bytes that go into a log entry or a proposal. They must not be changed. */
+/** Encodes a transaction for a log entry or a proposal. The caller must not modify the result. */
 export function encodeTransaction(txn: Transaction): Uint8Array {
   if (last?.txn === txn) return last.bytes;
   const bytes = transactionBytes(txn).slice();
@@ -39,10 +39,10 @@ export function encodeTransaction(txn: Transaction): Uint8Array {
   return bytes;
 }
 
-/** As encodeTransaction, without a copy: the bytes are good until the next transaction is encoded. */
+/** Like `encodeTransaction`, but without a copy. The result is valid only until the next transaction is encoded. */
 export function transactionBytes(txn: Transaction): Uint8Array {
   if (last?.txn === txn) return last.bytes;
-  // An Apache server that finds a check of its own in its log never starts again (ZOOKEEPER-2623).
+  // Apache's server can never start again once its log contains a check outside a multi (ZOOKEEPER-2623).
   if (txn.body.type === 13) invariant(false, `a check outside a multi must not be logged: zxid ${txn.header.zxid}`);
   if (txn.body.type !== txn.header.type) invariant(false, `header says type ${txn.header.type}, body ${txn.body.type}`);
   const writer = scratch;
@@ -123,10 +123,10 @@ function writePathBody(writer: JuteWriter, body: PathBody): void {
 }
 
 /**
- * Reads what encodeTransaction, or any Apache server since 3.3, wrote. Data is a view of the bytes, not a copy.
- * A check of its own is read, though Apache refuses it: it changes nothing.
+ * Decodes a transaction from this server or from any Apache server since 3.3. Znode data is a view into the input.
+ * Unlike Apache's server, it accepts a check outside a multi, which has no effect.
  *
- * @throws WireError when the bytes are no transaction, or one of a type that is not known
+ * @throws WireError if the bytes are malformed or the transaction type is unknown.
  */
 export function decodeTransaction(bytes: Uint8Array): Transaction {
   const reader = new JuteReader(bytes);
@@ -153,7 +153,11 @@ function readBody(bytes: Uint8Array, reader: JuteReader, type: number): TxnBody 
   }
 }
 
-/** Only the zxid of a transaction's bytes. @throws WireError when they are shorter than a header */
+/**
+ * Reads only the zxid of an encoded transaction.
+ *
+ * @throws WireError if the bytes are shorter than a header.
+ */
 export function zxidOf(bytes: Uint8Array): bigint {
   if (bytes.length < HEADER_BYTES) throw new WireError(`a transaction of ${bytes.length} bytes`);
   return new JuteReader(bytes, 12).long();
@@ -166,7 +170,7 @@ function readDigest(reader: JuteReader): bigint | null {
   }
   const version = reader.int();
   const digest = reader.long();
-  // Another version counts other fields: it cannot be compared with ours.
+  // Other digest versions cover different fields, so they cannot be compared.
   return version === DIGEST_VERSION ? digest : null;
 }
 
@@ -221,10 +225,10 @@ function readCreate(reader: JuteReader, type: 1 | 15 | 19 | 21): TxnPart {
     : { type, path, data, acl, parentCVersion, ttlMs: reader.long() };
 }
 
-/** Absent before 3.6 and with closeSessionTxn.enabled=false; then nothing, or only the digest, is left. */
+/** The list is absent before 3.6 and with closeSessionTxn.enabled=false. In that case at most a digest follows. */
 function readClosedPaths(bytes: Uint8Array, reader: JuteReader): readonly string[] | null {
   if (reader.remaining === 0) return null;
-  // A list of two paths in the 8 bytes that are left would be a list of two empty paths: it is the digest.
+  // The digest version (2) looks like a list length, but 8 bytes could hold only two empty paths, so this is a digest.
   const digestOnly = reader.remaining === DIGEST_BYTES && new JuteReader(bytes, reader.offset).int() === DIGEST_VERSION;
   return digestOnly ? null : pathList.read(reader);
 }

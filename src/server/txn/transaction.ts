@@ -1,21 +1,23 @@
 /**
- * The currency that every stage shares: a request made definite, so that applying it needs no decision
- * (TxnHeader and the *Txn records of zookeeper.jute).
+ * A transaction is a validated write that can be applied without further checks (TxnHeader and the *Txn records in
+ * zookeeper.jute).
  */
 
 import type { Acl } from '../../core/model/acl.ts';
 
 export interface TxnHeader {
-  /** The session that asked; 0 for the server itself. */
+  /** The session that made the request, or 0 for the server itself. */
   readonly sessionId: bigint;
   readonly cxid: number;
   readonly zxid: bigint;
-  /** Milliseconds since 1970. */
+  /** The time of the transaction in milliseconds since the Unix epoch. */
   readonly timeMs: bigint;
   readonly type: number;
 }
 
-/** What each type does. `type` is the number in the log; version and cversion are the values to store. */
+/**
+ * The operation of a transaction. `type` is the opcode in the log, and the version fields hold the new values to store.
+ */
 export type TxnBody =
   | {
       readonly type: 1 | 15;
@@ -46,13 +48,15 @@ export type TxnBody =
   | { readonly type: 13; readonly path: string; readonly version: number }
   | { readonly type: -1; readonly err: number }
   | { readonly type: -10; readonly timeoutMs: number }
-  /** paths: null where the log is older than 3.6 and the tree knows them. */
+  /**
+   * A closeSession. `paths` is null if the ephemeral znodes are not listed, as before 3.6, so the tree looks them up.
+   */
   | { readonly type: -11; readonly paths: readonly string[] | null }
   | { readonly type: 14; readonly parts: readonly TxnBody[] };
 
 export interface Transaction {
   readonly header: TxnHeader;
   readonly body: TxnBody;
-  /** The tree's digest after it, as its maker computed it (TxnDigest, version 2); null where there is none. */
+  /** The tree digest after this transaction, computed by the server that prepared it (TxnDigest version 2), or null. */
   readonly digest: bigint | null;
 }

@@ -1,16 +1,19 @@
 /**
- * The tree's digest (Apache's DigestCalculator, version 2): the sum mod 2^64 of a CRC-32 for each node.
- * The sum does not depend on order, so a transaction's digest is the old one, less what it removes, plus what it adds.
+ * The tree digest is the sum, modulo 2^64, of one CRC-32 per znode (Apache's DigestCalculator, version 2). The sum is
+ * independent of order, so a transaction updates it by subtracting the old znode digests and adding the new ones.
  */
 
 import { crc32, crc32Text } from '../../core/base/checksum.ts';
 
 export const DIGEST_VERSION = 2;
 
-/** CRC-32 of 60 zero bytes plus that of "/zookeeper" and 60 zero bytes: the tree with nothing of a user's in it. */
+/**
+ * The digest of a tree without user data: the CRC-32 of 60 zero bytes, plus the CRC-32 of "/zookeeper" followed by 60
+ * zero bytes.
+ */
 export const EMPTY_TREE_DIGEST = 0x51c6_d660n;
 
-/** The fields that count, besides path and data. */
+/** The fields that a znode's digest covers, in addition to its path and data. */
 export interface DigestFields {
   readonly czxid: bigint;
   readonly mzxid: bigint;
@@ -18,10 +21,10 @@ export interface DigestFields {
   readonly ctime: bigint;
   readonly mtime: bigint;
   readonly version: number;
-  /** Stored. */
+  /** The stored cversion, not the value that clients see. */
   readonly cversion: number;
   readonly aversion: number;
-  /** Stored. */
+  /** The stored owner, including container and TTL markers. */
   readonly ephemeralOwner: bigint;
 }
 
@@ -29,15 +32,16 @@ const FIELD_BYTES = 60;
 const fieldBytes = new Uint8Array(FIELD_BYTES);
 const fieldView = new DataView(fieldBytes.buffer);
 
-/** Paths below /zookeeper/ are left out: quota statistics differ from server to server. */
+/** Paths below /zookeeper/ are excluded, because quota statistics differ between servers. */
 export function isDigested(path: string): boolean {
   return !path.startsWith('/zookeeper/');
 }
 
 /**
- * The part of a node's digest that stays while only its fields change: CRC-32 of path and data.
+ * Returns the CRC-32 of a znode's path and data. This part of the digest can be reused when only the other fields
+ * change.
  *
- * @param path '' or '/' for the root
+ * @param path The znode's path. The root may be given as '' or '/'.
  */
 export function contentChecksum(path: string, data: Uint8Array | null): number {
   const named = path === '/' ? 0 : crc32Text(path);
@@ -45,9 +49,9 @@ export function contentChecksum(path: string, data: Uint8Array | null): number {
 }
 
 /**
- * One node's digest from contentChecksum and its fields.
+ * Computes a znode's digest from its content checksum and its fields.
  *
- * @returns an unsigned 32-bit number
+ * @returns An unsigned 32-bit integer.
  */
 export function digestOfContent(content: number, fields: DigestFields): number {
   fieldView.setBigInt64(0, fields.czxid);
@@ -63,20 +67,20 @@ export function digestOfContent(content: number, fields: DigestFields): number {
 }
 
 /**
- * One node's digest; 0 for a path that is left out.
+ * Computes a znode's digest, which is 0 for an excluded path.
  *
- * @returns an unsigned 32-bit number
+ * @returns An unsigned 32-bit integer.
  */
 export function nodeDigest(path: string, data: Uint8Array | null, fields: DigestFields): number {
   return isDigested(path) ? digestOfContent(contentChecksum(path, data), fields) : 0;
 }
 
 /**
- * The tree's digest after one node changed.
+ * Returns the tree digest after one znode has changed.
  *
- * @param tree the digest before, signed 64-bit
- * @param removed the node's digest before; 0 when it was not there
- * @param added the node's digest after; 0 when it is gone
+ * @param tree The previous tree digest, as a signed 64-bit integer.
+ * @param removed The znode's previous digest, or 0 if it is new.
+ * @param added The znode's new digest, or 0 if it was deleted.
  */
 export function moveDigest(tree: bigint, removed: number, added: number): bigint {
   return BigInt.asIntN(64, tree + BigInt(added - removed));

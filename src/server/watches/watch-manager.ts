@@ -1,12 +1,15 @@
 /**
- * One table of watches: which connections watch which paths, and how (Apache's WatchManager). A path with one
- * watching connection, by far the most common case, costs one map entry and no object.
+ * A table of which connections watch which paths, and in which mode (Apache's WatchManager). The common case of a
+ * single watcher on a path needs only one map entry and no extra object.
  */
 
-/** A connection as the server numbers it: a whole number from 0, used again only after it was removed. */
+/**
+ * The server's id for a client connection. It is a non-negative integer that is reused only after the connection has
+ * been removed.
+ */
 export type ConnectionKey = number;
 
-/** How a connection watches a path: a sum of these. */
+/** The bit flags that describe how a connection watches a path. */
 export const Mode = { ONCE: 1, PERSISTENT: 2, RECURSIVE: 4 } as const;
 export type Mode = (typeof Mode)[keyof typeof Mode];
 
@@ -14,7 +17,7 @@ const ANY_MODE = 7;
 const MODES = 8;
 
 type Modes = number;
-/** One connection and its modes in a number, or several connections. */
+/** Either one connection and its modes packed into a number, or a map for several connections. */
 type Watchers = number | Map<ConnectionKey, Modes>;
 
 export class WatchManager {
@@ -23,7 +26,7 @@ export class WatchManager {
   #size = 0;
   #recursive = 0;
 
-  /** Pairs of connection and path. */
+  /** The number of (connection, path) pairs. */
   get size(): number {
     return this.#size;
   }
@@ -42,7 +45,7 @@ export class WatchManager {
     this.#set(path, connection, before, before | mode);
   }
 
-  /** Takes a mode away. @returns whether it was there */
+  /** Removes a watch mode, or all modes if `mode` is null. Returns whether anything was removed. */
   remove(connection: ConnectionKey, path: string, mode: Mode | null): boolean {
     const before = this.#modes(path, connection);
     const after = before & ~(mode ?? ANY_MODE);
@@ -51,7 +54,7 @@ export class WatchManager {
     return true;
   }
 
-  /** @param mode null for any */
+  /** @param mode The mode to look for, or null to match any mode. */
   has(connection: ConnectionKey, path: string, mode: Mode | null): boolean {
     return (this.#modes(path, connection) & (mode ?? ANY_MODE)) !== 0;
   }
@@ -61,8 +64,8 @@ export class WatchManager {
   }
 
   /**
-   * Collects who watches a change at a path: those at the path itself, whose one-shot watches are used up, and the
-   * recursive ones at it and above it. Each connection once, the nearest watch first.
+   * Returns the connections to notify of a change, nearest watch first, or null if there are none. This includes
+   * recursive watches on ancestors. One-time watches on the path are removed.
    */
   fire(path: string): Set<ConnectionKey> | null {
     if (this.#size === 0) return null;

@@ -1,6 +1,6 @@
 /**
- * All watches of one server: who is told what when the tree changes (Apache's DataTree with its two watch
- * managers). In: watches and changes. Out: notifications in the order in which they must be sent.
+ * Holds all watches of a server, and turns tree changes into notifications in the order in which they must be sent (the
+ * two watch managers in Apache's DataTree).
  */
 
 import type { Acl } from '../../core/model/acl.ts';
@@ -10,21 +10,27 @@ import { Mode, WatchManager, type ConnectionKey } from './watch-manager.ts';
 
 export type { ConnectionKey };
 
-/** data: getData; exist: exists; child: getChildren; the last two: addWatch 0 and 1. */
+/**
+ * `data` is set by getData, `exist` by exists and `child` by getChildren. `persistent` and `recursive` are the two
+ * modes of addWatch.
+ */
 export type WatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'recursive';
 
-/** One event for one connection. */
+/** A watch event for one connection. */
 export interface WatchNotice {
   readonly connection: ConnectionKey;
   readonly type: EventType;
   readonly path: string;
-  /** The transaction that caused it; -1 for events of `reset`. */
+  /** The transaction that triggered the event, or -1 for an event from `setWatches`. */
   readonly zxid: bigint;
-  /** READ on this is needed to see it, where events are filtered (3.8.4 and later); null: never filtered. */
+  /**
+   * The ACL that must grant READ for the event to be delivered (ZooKeeper 3.8.4 and later), or null if the event is
+   * never filtered.
+   */
   readonly acl: readonly Acl[] | null;
 }
 
-/** The watches that a client registers again after it reconnected (setWatches, setWatches2). */
+/** The watches that a client registers again after it reconnects (setWatches, setWatches2). */
 export interface WatchLists {
   readonly dataWatches: readonly string[];
   readonly existWatches: readonly string[];
@@ -33,7 +39,7 @@ export interface WatchLists {
   readonly persistentRecursiveWatches?: readonly string[];
 }
 
-/** What `reset` must know of a node; a TreeReader fits. */
+/** The znode lookup that `setWatches` needs. TreeReader satisfies this interface. */
 export interface WatchedNodes {
   summary(path: string): { readonly mzxid: bigint; readonly pzxid: bigint; readonly acl: readonly Acl[] } | undefined;
 }
@@ -52,7 +58,7 @@ export class WatchManagers {
   readonly #child = new WatchManager();
   readonly #onFired: (type: EventType, watchers: number) => void;
 
-  /** @param onFired is told how many connections had a watch that a change met, one event after the other */
+  /** @param onFired Called for each event with the number of connections whose watches it triggered. */
   constructor(onFired: (type: EventType, watchers: number) => void = () => undefined) {
     this.#onFired = onFired;
   }
@@ -75,7 +81,7 @@ export class WatchManagers {
     }
   }
 
-  /** removeWatches. @returns whether any was there; if not, the answer is NoWatcher */
+  /** Implements removeWatches. Returns false if no watch matched, in which case the reply is NoWatcher. */
   remove(connection: ConnectionKey, path: string, type: WatcherType): boolean {
     switch (type) {
       case WatcherType.Children:
@@ -93,7 +99,7 @@ export class WatchManagers {
     }
   }
 
-  /** checkWatches. @returns whether one is there */
+  /** Implements checkWatches. Returns whether a matching watch exists. */
   check(connection: ConnectionKey, path: string, type: WatcherType): boolean {
     switch (type) {
       case WatcherType.Children:
@@ -109,13 +115,13 @@ export class WatchManagers {
     }
   }
 
-  /** Forgets a connection that was closed. */
+  /** Removes all watches of a closed connection. */
   removeConnection(connection: ConnectionKey): void {
     this.#data.removeConnection(connection);
     this.#child.removeConnection(connection);
   }
 
-  /** Who is told of a change, in order; one-shot watches that it meets are used up. */
+  /** Returns the notifications for a change in delivery order, and removes the one-time watches that it triggers. */
   trigger(change: TreeChange): readonly WatchNotice[] {
     if (this.#data.size === 0 && this.#child.size === 0) return NONE;
     const out: WatchNotice[] = [];
@@ -131,7 +137,7 @@ export class WatchManagers {
       case 'deleted': {
         const told = this.#data.fire(path);
         this.#tell(out, told, EventType.NodeDeleted, change, path, acl);
-        // Their watches are used up all the same, but nobody hears of one deletion twice.
+        // Trigger the child watches too, but skip connections that were already notified of this deletion.
         this.#tell(out, this.#child.fire(path), EventType.NodeDeleted, change, path, acl, told);
         this.#tellParent(out, change, parentAcl);
       }
@@ -173,22 +179,22 @@ export class WatchManagers {
     return out;
   }
 
-  /** mntr's zk_watch_count: pairs of connection and path, over both tables. */
+  /** The number of (connection, path) pairs in both tables, which `mntr` reports as zk_watch_count. */
   get watchCount(): number {
     return this.#data.size + this.#child.size;
   }
 
-  /** wchs: what Apache reports is the data table only. */
+  /** Returns the counts for `wchs`. As in Apache's server, they cover only data watches. */
   summary(): WatchSummary {
     return { connections: this.#data.connectionCount, paths: this.#data.pathCount, watches: this.#data.size };
   }
 
-  /** wchc: connections and the paths of the data table that they watch. */
+  /** Returns the data watches grouped by connection, for `wchc`. */
   byConnection(): IterableIterator<readonly [ConnectionKey, readonly string[]]> {
     return this.#data.byConnection();
   }
 
-  /** wchp: paths of the data table and the connections that watch them. */
+  /** Returns the data watches grouped by path, for `wchp`. */
   byPath(): IterableIterator<readonly [string, readonly ConnectionKey[]]> {
     return this.#data.byPath();
   }

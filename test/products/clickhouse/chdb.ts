@@ -1,6 +1,6 @@
 /**
- * Runs the statements that Debian's ClickHouse is too old for in chDB, the embedded build of a current ClickHouse.
- * chDB reads and writes a table's znodes, but has no interserver port, so its replicas never become active.
+ * Uses chDB, the embedded build of a current ClickHouse, to run the statements that Debian's old ClickHouse does not
+ * support. chDB reads and writes a table's znodes, but has no interserver port, so its replicas never become active.
  */
 
 import { writeFileSync } from 'node:fs';
@@ -34,7 +34,7 @@ export class Chdb {
   }
 
   static async start(connectString: string): Promise<Chdb> {
-    // Its dependencies are needed only for data frames.
+    // chDB needs its dependencies only for data frames.
     const environment = await installPythonPackages('chdb', ['--no-deps', `chdb-core==${CHDB_VERSION}`]);
     const cwd = temporaryDirectory();
     writeFileSync(join(cwd, 'config.xml'), `<clickhouse>${formatZooKeeperConfig(connectString)}</clickhouse>`);
@@ -42,7 +42,7 @@ export class Chdb {
     return new Chdb(startProcess('chdb', join(environment, 'bin', 'python'), ['-c', DRIVER], { cwd, env }));
   }
 
-  /** @param statements one line of statements, separated by semicolons */
+  /** @param statements One line of statements, separated by semicolons. */
   async sql(statements: string): Promise<void> {
     const pattern = new RegExp(`^reply ${++this.#requests}: (.*)\\n`, 'm');
     this.#process.send(statements);

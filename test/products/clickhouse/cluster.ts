@@ -54,7 +54,7 @@ export class ClickHouseCluster {
     for (const name of REPLICAS) await this.stop(name, 'SIGKILL');
   }
 
-  /** @param settings query settings, in the form of a URL's query string */
+  /** @param settings Query settings in the form of a URL query string. */
   async sql(name: ReplicaName, statement: string, settings = ''): Promise<string> {
     const request = { method: 'POST', body: statement, headers: { connection: 'close' } };
     const response = await fetch(`http://127.0.0.1:${this.#getPorts(name).http}/?${settings}`, request);
@@ -63,7 +63,7 @@ export class ClickHouseCluster {
     return text.trim();
   }
 
-  /** The rows of system.replicas on all running servers. */
+  /** Returns the rows of system.replicas from all running servers. */
   async listReplicas(): Promise<unknown[]> {
     const columns = 'table, replica_name, is_readonly, queue_size, total_replicas, active_replicas';
     const running = REPLICAS.filter((name) => this.#processes.get(name)?.isRunning);

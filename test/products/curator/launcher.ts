@@ -7,7 +7,7 @@ import { compileJava, startJava, type ProductProcess } from '../support/processe
 export const CURATOR_VERSION = '5.9.0';
 
 export interface CuratorProcess extends Pick<ProductProcess, 'stop'> {
-  /** Runs one command of Recipes.java as this client, and returns the words of its result. */
+  /** Runs one command of Recipes.java as the given client, and returns the comma-separated items of its result. */
   run(command: string, client: string, path: string): Promise<string[]>;
 }
 

@@ -12,15 +12,15 @@ const OPENED_PACKAGES = ['java.lang', 'java.nio', 'java.util', 'sun.nio.ch', 'jd
 
 export interface Launcher {
   readonly process: ProductProcess;
-  /** The first folder of the classpath. A configuration file in it overrides the others. */
+  /** The first folder of the classpath. A configuration file in this folder overrides those in the libraries. */
   readonly classes: string;
-  /** Runs a command and returns what it printed. Spaces separate its arguments. It rejects if it fails. */
+  /** Runs a command, whose arguments are separated by spaces, and returns its output. Rejects if the command fails. */
   run(command: string): Promise<string>;
   /** Changes the configuration of the daemons and tools that start afterwards. */
   configure(settings: Readonly<Record<string, string | number | boolean>>): Promise<void>;
 }
 
-/** @param mainClass a class in `folder` */
+/** @param mainClass The name of a Java class whose source is in `folder`. */
 export async function startLauncher(
   name: string,
   libraries: string,
@@ -71,14 +71,17 @@ export async function startHadoop(name: string): Promise<Launcher> {
   return startLauncher(name, libraries, FOLDER, 'HadoopLauncher');
 }
 
-/** The commands that the lens suggests for this finding now, so that a test runs exactly what a user would copy. */
+/**
+ * Returns the commands that the lens currently suggests for a finding, so that a test runs exactly what a user would
+ * copy.
+ */
 export async function readCommands(recorder: Recorder, code: string): Promise<string[]> {
   const finding = (await recorder.readLive())?.findings.find((each) => each.code === code);
   if (finding === undefined) throw new Error(`The lens does not report ${code}.`);
   return finding.steps.flatMap(({ command }) => command ?? []);
 }
 
-/** The codes of all findings, including notes. */
+/** Returns the codes of all findings, including notes. */
 export async function readCodes(recorder: Recorder): Promise<string[]> {
   return (await recorder.readLive())?.findings.map(({ code }) => code) ?? [];
 }

@@ -14,7 +14,7 @@ export interface HBaseCluster extends Launcher {
   close(): Promise<void>;
 }
 
-/** No server is running yet when this returns. */
+/** Starts ZooKeeper and the launcher JVM, and configures HBase. The caller starts the HBase servers. */
 export async function prepareHBase(version: string): Promise<HBaseCluster> {
   const libraries = await resolveClasspath([`org.apache.hbase:hbase-server:${version}-hadoop3`]);
   const zooKeeper = await startApacheStandalone({ config: { maxSessionTimeout: '90000', maxClientCnxns: '0' } });

@@ -1,4 +1,6 @@
-/** Three Kafka brokers and a KRaft controller on the loopback interface, with Kafka's own tools. */
+/**
+ * Runs three Kafka brokers and a KRaft controller on the loopback interface, and runs Kafka's own tools against them.
+ */
 
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -44,7 +46,7 @@ export class KafkaCluster {
     this.jvm = this.startJvm('kafka');
   }
 
-  /** @param zookeeper the connect string, with a chroot */
+  /** @param zookeeper The connect string, including a chroot. */
   static async create(zookeeper: string): Promise<KafkaCluster> {
     const libraries = await resolveClasspath([
       `org.apache.kafka:kafka_2.13:${KAFKA_VERSION}`,
@@ -107,7 +109,7 @@ export class KafkaCluster {
     return this.runCommand(`${script} --bootstrap-server ${this.address(1)} ${args}`);
   }
 
-  /** @param assignment as for --replica-assignment, such as `1:2,2:3` */
+  /** @param assignment The value of --replica-assignment, such as `1:2,2:3`. */
   async createTopic(name: string, assignment: string, minIsr?: number): Promise<void> {
     const config = minIsr === undefined ? '' : ` --config min.insync.replicas=${minIsr}`;
     await this.runTool('kafka-topics.sh', `--create --topic ${name} --replica-assignment ${assignment}${config}`);
@@ -126,7 +128,7 @@ export class KafkaCluster {
     return file;
   }
 
-  /** Writes to partition 0 with acks=all. It returns `acknowledged`, or the name of the producer's exception. */
+  /** Writes to partition 0 with acks=all. Returns `acknowledged`, or the name of the producer's exception. */
   produce(topic: string, count: number): Promise<string> {
     return this.jvm.run('produce', this.address(1), topic, count);
   }
@@ -136,7 +138,7 @@ export class KafkaCluster {
     return Number(output.trim().split(':')[2]);
   }
 
-  /** The leader and the ISR of each partition, as `kafka-topics.sh --describe` prints them. */
+  /** Returns the leader and the ISR of each partition, as `kafka-topics.sh --describe` prints them. */
   async describePartitions(): Promise<Record<string, { leader: string; isr: string[] }>> {
     const output = await this.runTool('kafka-topics.sh', '--describe');
     const rows = output.matchAll(/Topic: (\S+)\s+Partition: (\d+)\s+Leader: (\S+)\s+Replicas: \S+\s+Isr: (\S+)/g);

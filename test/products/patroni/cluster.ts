@@ -64,7 +64,7 @@ export class PatroniCluster {
     return join(this.#folder, name);
   }
 
-  /** @param settings additional top-level settings of patroni.yml */
+  /** @param settings Additional top-level settings for patroni.yml. */
   start(name: MemberName, settings: object = {}): ProductProcess {
     const configFile = join(this.#folder, `${name}.yml`);
     writeFileSync(configFile, JSON.stringify({ ...this.#createConfig(name), ...settings }));
@@ -92,7 +92,11 @@ export class PatroniCluster {
     }
   }
 
-  /** Runs a shell command with patronictl on the PATH. @param answers the replies to its prompts */
+  /**
+   * Runs a shell command with patronictl on the PATH.
+   *
+   * @param answers The replies to the command's prompts.
+   */
   async shell(command: string, answers: readonly string[] = []): Promise<string> {
     const running = promisify(execFile)('sh', ['-c', command], this.#options);
     running.child.stdin?.end(answers.map((answer) => `${answer}\n`).join(''));

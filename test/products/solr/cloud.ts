@@ -1,4 +1,6 @@
-/** SolrCloud nodes on the loopback interface, with the Collections API and Solr's command-line tool. */
+/**
+ * Runs SolrCloud nodes on the loopback interface, and gives access to the Collections API and Solr's command-line tool.
+ */
 
 import { execFile } from 'node:child_process';
 import { copyFileSync, mkdirSync } from 'node:fs';
@@ -43,7 +45,7 @@ export class SolrCloud {
     this.jvm = this.startJvm('solr', 30_000);
   }
 
-  /** @param zookeeper the connect string, with a chroot that exists */
+  /** @param zookeeper The connect string, including a chroot that already exists. */
   static async create(zookeeper: string): Promise<SolrCloud> {
     const libraries = await resolveClasspath([`org.apache.solr:solr-test-framework:${SOLR_VERSION}`]);
     const classpath = await compileLauncher(libraries, 'test/products/solr/SolrLauncher.java');
@@ -85,7 +87,11 @@ export class SolrCloud {
     await this.jvm.run('stop', this.#port(node));
   }
 
-  /** @param path relative to /solr. It rejects with Solr's error message. */
+  /**
+   * Sends an HTTP request to a Solr node. Rejects with Solr's error message if the request fails.
+   *
+   * @param path The URL path relative to /solr.
+   */
   async request(path: string, { node = 1, ...init }: RequestInit & { node?: number } = {}): Promise<SolrResponse> {
     const response = await fetch(`http://127.0.0.1:${this.#port(node)}/solr/${path}`, init);
     const text = await response.text();
@@ -121,7 +127,7 @@ export class SolrCloud {
     return (await this.request(`${collection}/select?q=*:*&rows=0`)).response?.numFound;
   }
 
-  /** Every replica as CLUSTERSTATUS reports it. */
+  /** Returns every replica as CLUSTERSTATUS reports it. */
   async listReplicas(): Promise<ReplicaStatus[]> {
     const collections = Object.values((await this.call('CLUSTERSTATUS')).cluster?.collections ?? {});
     const replicas = collections

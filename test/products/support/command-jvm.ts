@@ -5,7 +5,10 @@ import { compileJava, startJava, type ProductProcess } from './processes.ts';
 
 export interface CommandJvm {
   readonly process: ProductProcess;
-  /** Runs a command of the launcher and returns its result. It rejects with the Java exception's text. */
+  /**
+   * Runs a command of the launcher and returns its result. Rejects with the text of the Java exception if the command
+   * fails.
+   */
   run(...words: readonly (string | number)[]): Promise<string>;
 }
 
@@ -15,7 +18,7 @@ export async function compileLauncher(classpath: string, source: string): Promis
   return `${folder}${delimiter}${classpath}`;
 }
 
-/** @param args JVM options, then the launcher's class */
+/** @param args The JVM options, followed by the launcher's class name. */
 export function startCommandJvm(name: string, classpath: string, args: readonly string[]): CommandJvm {
   const process = startJava(name, classpath, args);
   let lastId = 0;

@@ -16,11 +16,11 @@ export interface ProductProcess {
   readonly pid: number;
   readonly isRunning: boolean;
   readLog(): string;
-  /** Writes one line to its standard input. */
+  /** Writes one line to the standard input of the process. */
   send(line: string): void;
-  /** Waits until the log matches. It fails early if the process exits. */
+  /** Waits until the log matches the pattern. Rejects early if the process exits. */
   waitForLog(pattern: RegExp): Promise<void>;
-  /** SIGTERM is a clean shutdown, and SIGKILL is a crash. It waits for the exit. */
+  /** Sends the signal and waits for the process to exit. SIGTERM is a clean shutdown, and SIGKILL simulates a crash. */
   stop(signal?: 'SIGTERM' | 'SIGKILL'): Promise<void>;
 }
 
@@ -81,7 +81,7 @@ export function startProcess(
   };
 }
 
-/** @param args JVM options, then the main class and its arguments */
+/** @param args The JVM options, followed by the main class and its arguments. */
 export function startJava(
   name: string,
   classpath: string,
@@ -91,7 +91,7 @@ export function startJava(
   return startProcess(name, 'java', [...JVM_OPTIONS, '-cp', classpath, ...args], options);
 }
 
-/** Runs a Java tool to its end and returns its standard output. It rejects if the exit code is not 0. */
+/** Runs a Java tool to completion and returns its standard output. Rejects if the exit code is not 0. */
 export async function runJava(classpath: string, args: readonly string[]): Promise<string> {
   const options = { maxBuffer: 64e6, timeout: 300_000 };
   return (await promisify(execFile)('java', [...JVM_OPTIONS, '-cp', classpath, ...args], options)).stdout;

@@ -37,6 +37,6 @@ export function findByCode(report: LensReport | null, code: string): LensFinding
   throw new Error(`The lens reports no ${code}, only: ${report?.findings.map((each) => each.code).join(', ')}.`);
 }
 
-/** The commands that a finding suggests, in order. */
+/** Returns the commands that a finding suggests, in order. */
 export const listCommands = (report: LensReport | null, code: string): string[] =>
   findByCode(report, code).steps.flatMap(({ command }) => command ?? []);

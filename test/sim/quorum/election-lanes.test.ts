@@ -1,4 +1,7 @@
-/** The lab's lanes of elections under faults, beside the run's trace, the servers' disks and the bytes that they wrote. */
+/**
+ * Compares the events of the Lab's election timeline, under faults, with the simulation's trace, the servers' disks and
+ * the bytes that the servers sent.
+ */
 
 import { expect, test } from 'vitest';
 import { marksOf } from '../../../src/features/lab/core/timeline/marks.ts';
@@ -19,7 +22,7 @@ function witnessed(seed: number) {
       event: (event) => void events.push({ ...event, server: Number(sid), at: events.length, seq: events.length }),
       stands: ({ lastZxid, currentEpoch }) => void stood.add([sid, currentEpoch, formatId(lastZxid)].join()),
       writes(bytes) {
-        // A greeting begins with a negative version, a notification with its length.
+        // An initial message starts with a negative protocol version, and a notification starts with its length.
         if (bytes[0] !== 0) return;
         const { leader, zxid, peerEpoch, round, state } = decodeNotification(bytes.subarray(4));
         written.push({
@@ -51,7 +54,7 @@ function witnessed(seed: number) {
 const runs = Array.from({ length: SEEDS }, (_, at) => witnessed(at + 1));
 const candidate = ({ leader, epoch, zxid }: VotedFor): string => [leader, epoch, zxid].join();
 
-test('who is told as elected is who the trace has, by a quorum', () => {
+test('the elected events match the leaders in the trace, and each has a quorum of supporters', () => {
   for (const { seed, events, trace, voters } of runs) {
     const elected = events.filter((event) => event.kind === 'elected');
     expect(
@@ -65,12 +68,12 @@ test('who is told as elected is who the trace has, by a quorum', () => {
   }
 });
 
-test('every vote on the wire is told, and none is told for what was on nobody’s disk', () => {
+test('every vote on the wire has an event, and every vote event names a state that was on a server’s disk', () => {
   const ballot = (vote: VotedFor & { server: number; round: number }): string =>
     [vote.server, vote.round, candidate(vote)].join();
   for (const { seed, events, votes, written, stood, voters } of runs) {
     const told = new Set(votes.map(ballot));
-    // An observer is answered with the last decision, in a message that looks like a vote.
+    // A server answers an observer with the last election result, in a message that looks like a vote.
     if (events.every(({ server }) => voters.has(server)))
       expect(
         written.filter((each) => !each.settled && !told.has(ballot(each))),
@@ -85,7 +88,7 @@ test('every vote on the wire is told, and none is told for what was on nobody’
   }
 });
 
-test('the reason that is given for a vote is true', () => {
+test('each vote event gives the correct reason for the vote', () => {
   for (const { seed, votes } of runs) {
     const untrue = votes.filter(({ why, over, server, leader, epoch, zxid }) => {
       if (over === undefined) return why !== 'own' || leader !== server;
@@ -102,7 +105,7 @@ test('the reason that is given for a vote is true', () => {
   );
 });
 
-test('an arrow of a vote arrives only if its sender wrote that vote', () => {
+test('a vote arrow is shown as delivered only if its sender wrote that vote', () => {
   for (const { seed, events, written } of runs) {
     const onWire = new Set(
       written.flatMap(({ server, leader, round, settled }) =>
@@ -120,7 +123,7 @@ test('an arrow of a vote arrives only if its sender wrote that vote', () => {
   }
 });
 
-test('no server is made to say “I vote for” another than it votes for', () => {
+test('an “I vote for” label always names the candidate that the server currently votes for', () => {
   for (const { seed, events } of runs) {
     const votesFor = new Map<number, number>();
     const untrue = events.filter((event) => {

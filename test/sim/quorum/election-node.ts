@@ -1,6 +1,7 @@
 /**
- * One simulated server's election: the real machine on the simulated network, with a clock that runs a little too fast
- * or too slow. In: look. Out: outcomes. A crash loses everything but what the caller keeps.
+ * Runs the real election state machine of one server on the simulated network, with a clock that is slightly fast or
+ * slow. The caller starts elections and receives their outcomes. A crash loses all state that the caller does not
+ * store.
  */
 
 import { silentLogger } from '../../../src/core/base/logger.ts';
@@ -14,7 +15,9 @@ import type { EventSink } from '../../../src/core/model/server-events.ts';
 import type { Scheduler } from './scheduler.ts';
 import type { SimHandler, SimNetwork, SimSocket } from './sim-network.ts';
 
-/** Is given a server's events, and apart from them what it does. */
+/**
+ * Receives a server's Lab events and, independently, what the server actually does, so that a test can compare the two.
+ */
 export interface Witness {
   readonly event: EventSink;
   stands(standing: Standing): void;
@@ -25,7 +28,7 @@ export interface ElectionNodeOptions {
   readonly witness?: Witness | undefined;
   readonly sid: bigint;
   readonly memberships: Memberships;
-  /** 1 for a clock that is right. */
+  /** The speed of the server's clock. 1 is an accurate clock. */
   readonly clockRate: number;
   readonly reconfigEnabled: boolean;
   readonly maxIntervalMs: number;
@@ -83,7 +86,7 @@ export class ElectionNode {
     this.#step({ kind: 'look', standing });
   }
 
-  /** Nothing that it started has an effect any more. */
+  /** Simulates a crash. Pending timers and network callbacks have no effect afterwards. */
   crash(): void {
     this.#alive = false;
     this.#cancelTick();

@@ -1,6 +1,7 @@
 /**
- * A whole ensemble that elects, on simulated time, from one seed: servers with their disks, a plan of faults, and the
- * checks that hold at every moment. Out: what was violated, and a trace. Must hold: the same seed gives the same run.
+ * Simulates the leader elections of a whole ensemble in simulated time. One seed determines the servers, their disks
+ * and a fault plan. The simulation checks its invariants throughout, and produces a list of violations and a trace. The
+ * same seed must always give the same run.
  */
 
 import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
@@ -15,9 +16,12 @@ import { SimNetwork } from './sim-network.ts';
 
 export interface WorldOptions {
   readonly seed: number;
-  /** Only these faults of the plan, by their number; all when absent. For making a failing run smaller by hand. */
+  /**
+   * Injects only the faults with these indexes in the plan, which helps to minimize a failing run. By default, all
+   * faults are injected.
+   */
   readonly onlyFaults?: ReadonlySet<number>;
-  /** Planted mistakes, to see that the checks find them. */
+  /** A deliberate bug to inject, which verifies that the checks detect it. */
   readonly plant?: 'forgetsEpochs' | 'losesTransactions';
   readonly witness?: (sid: bigint) => Witness;
 }
@@ -73,7 +77,7 @@ export class ElectionWorld {
     );
   }
 
-  /** Faults for a while, then none: everybody must agree on a leader that serves. */
+  /** Injects faults for a fixed period. After that, all servers must agree on a leader that serves. */
   run(): void {
     for (const member of this.members) this.scheduler.after(below(this.#random, 2_000), () => this.#start(member));
     this.#planFaults();
@@ -85,7 +89,7 @@ export class ElectionWorld {
     const limitMs = FAULTS_MS + QUIET_LIMIT_MS;
     while (this.scheduler.run(limitMs, () => this.#agreed())) {
       const before = this.elections;
-      // What was lost before the faults stopped may be noticed only now.
+      // A server may only now notice a message or connection that was lost before the faults stopped.
       this.scheduler.run(this.scheduler.nowMs + LASTING_MS);
       if (this.#agreed() && this.elections === before) return;
     }
@@ -200,7 +204,7 @@ export class ElectionWorld {
     }
   }
 
-  /** Of those who voted for it in this round nobody has more than the leader. */
+  /** Checks that no server that voted for the leader in this round has a more recent state than the leader. */
   #checkMaximal({ sid, disk }: Member, { vote, supporters }: Outcome): void {
     if (!this.membership.verifier.hasQuorum(supporters)) this.violations.push(`${sid} leads without a quorum of votes`);
     const candidate = (
@@ -213,7 +217,8 @@ export class ElectionWorld {
     });
     for (const other of this.members) {
       if (!supporters.has(other.sid) || other.node?.peer.round !== vote.round) continue;
-      // Who has been in a term since speaks of an election that is over: its vote brings its former leader back.
+      // Skip a server that has started to serve since it voted. Its vote belongs to a finished election, and only
+      // reinstates its former leader.
       if (other.part?.serving === true) continue;
       if (isGreater(candidate(other.sid, other.disk), candidate(sid, disk))) {
         this.violations.push(`${sid} was elected by ${other.sid}, which has more`);
@@ -235,7 +240,7 @@ export class ElectionWorld {
     this.scheduler.after(PROPOSE_MS, () => this.#write());
   }
 
-  /** One leader serves, and everybody else is served by it. */
+  /** Whether exactly one leader serves and all other servers follow it. */
   #agreed(): boolean {
     const serving = this.members.filter(({ part }) => part instanceof MiniLeader && part.serving);
     const [leader] = serving;

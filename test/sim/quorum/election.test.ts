@@ -1,6 +1,7 @@
 /**
- * Elections under faults, from many seeds. A failing seed is named; `SIM_SEED=n` runs it alone and prints what happened,
- * and `SIM_FAULTS=0,3,5` keeps only those faults of its plan, to make it smaller by hand. `SIM_SEEDS=n` runs more.
+ * Simulates elections under faults with many seeds. A failure names its seed. `SIM_SEED=n` runs only that seed and
+ * prints its trace. `SIM_FAULTS=0,3,5` keeps only those faults of the plan, to minimize the run. `SIM_SEEDS=n` sets the
+ * number of seeds.
  */
 
 import { describe, expect, test, vi } from 'vitest';
@@ -20,9 +21,9 @@ function runSeed(options: WorldOptions): ElectionWorld {
   return world;
 }
 
-/** One seed, in full. */
+/** Runs a single seed and prints its full trace. */
 function replay(): void {
-  test(`seed ${only}`, () => {
+  test(`violate no invariant with seed ${only}`, () => {
     const onlyFaults = faults === undefined ? {} : { onlyFaults: new Set(faults.split(',').map(Number)) };
     const world = runSeed({ seed: Number(only), ...onlyFaults });
     process.stdout.write(`${world.trace.join('\n')}\n`);
@@ -31,18 +32,18 @@ function replay(): void {
 }
 
 function manySeeds(): void {
-  test(`are safe, and end when the faults end, from ${seeds} seeds`, () => {
+  test(`are safe under faults and converge after the faults stop, with ${seeds} seeds`, () => {
     let elections = 0;
     for (let seed = 1; seed <= seeds; seed++) {
       const world = runSeed({ seed });
       elections += world.elections;
       expect(world.violations, `SIM_SEED=${seed}\n${world.trace.join('\n')}`).toEqual([]);
     }
-    // Without faults there would be one for each server.
+    // Without faults, each server would finish only one election.
     expect(elections).toBeGreaterThan(seeds * 6);
   });
 
-  test('the same seed gives the same run', () => {
+  test('produce the same trace for the same seed', () => {
     for (const seed of [1, 2, 3]) expect(runSeed({ seed }).trace).toEqual(runSeed({ seed }).trace);
   });
 
@@ -50,7 +51,7 @@ function manySeeds(): void {
   test.each([
     ['losesTransactions', 1],
     ['forgetsEpochs', 195],
-  ] as const)('a server that %s is found out', (plant, firstSeed) => {
+  ] as const)('report a violation when the bug %s is injected', (plant, firstSeed) => {
     const found = Array.from({ length: 400 }, (_, i) => firstSeed + i).some(
       (seed) => runSeed({ seed, plant }).violations.length > 0,
     );
@@ -58,4 +59,4 @@ function manySeeds(): void {
   });
 }
 
-describe('elections', only === undefined ? manySeeds : replay);
+describe('simulated elections', only === undefined ? manySeeds : replay);

@@ -1,6 +1,6 @@
 /**
- * Whole ensembles with their clients under faults, from many seeds (ensemble/ensemble-world.ts says what is checked).
- * A failing seed is named; `SIM_SEED=n npm run sim` runs it alone and prints what happened. `SIM_SEEDS=n` runs more.
+ * Simulates whole ensembles and their clients under faults, with many seeds. A failure names its seed.
+ * `SIM_SEED=n npm run sim` runs only that seed and prints its trace. `SIM_SEEDS=n` sets the number of seeds.
  */
 
 import { expect, test } from 'vitest';
@@ -11,14 +11,14 @@ import { runSimulator } from './sim-program.ts';
 const defaultSeeds = bySuite({ regular: 100, soak: 700 });
 const seeds = process.env['SIM_SEED'] === undefined ? Number(process.env['SIM_SEEDS'] ?? defaultSeeds) : 1;
 
-test(`every promise is kept, and all come to one state when the faults end, from ${seeds} seeds`, async () => {
+test(`an ensemble keeps every guarantee under faults and converges after they stop, with ${seeds} seeds`, async () => {
   const { code, output } = await runSimulator(['--seeds', String(seeds)]);
   expect(code, output).toBe(0);
   if (process.env['SIM_SEED'] !== undefined) console.log(output);
   const [last = ''] = output.trim().split('\n').slice(-1);
   console.log(last);
   if (seeds < 100) return;
-  // A run in which nothing happens proves nothing.
+  // Check that the runs had enough activity to be meaningful.
   const count = (what: string): number => Number(new RegExp(`(\\d+) ${what}`).exec(last)?.[1]);
   expect(count('epochs')).toBeGreaterThan(seeds * 2);
   expect(count('transactions')).toBeGreaterThan(seeds * 100);
@@ -27,7 +27,7 @@ test(`every promise is kept, and all come to one state when the faults end, from
   expect(count('SNAP')).toBeGreaterThan(seeds);
 });
 
-test('a member that cannot read what the others have agreed on stands in nobodyâ€™s way, and all come to one state', async () => {
+test('a member that cannot parse the committed configuration does not block the others, and the ensemble converges', async () => {
   const count = bySuite({ regular: 15, soak: 60 });
   const { code, output } = await runSimulator(['--seeds', String(count)], OLD_MEMBER, {
     SIM_OLD: '1',
@@ -38,7 +38,7 @@ test('a member that cannot read what the others have agreed on stands in nobodyâ
   expect(Number(/(\d+) reconfigurations/.exec(output.trim().split('\n').at(-1) ?? '')?.[1])).toBeGreaterThan(count);
 });
 
-test('the same seed gives the same run', async () => {
+test('the simulator produces the same output for the same seed', async () => {
   const runs = await Promise.all(
     [1, 2].map(() => runSimulator([], [], { SIM_SEED: '7', SIM_LOGS: '1', SIM_FAULTS: undefined })),
   );

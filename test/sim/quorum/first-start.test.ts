@@ -18,7 +18,7 @@ const INIT_LIMIT = 10;
 /** The simulated network delays some messages by 400 ms, and a start needs a dozen round trips. */
 const MAX_START_MS = 8_000;
 
-/** @returns the simulated time at which all three servers serve clients, and what happened until then */
+/** @returns The simulated time at which all three servers serve clients, and the trace up to that time. */
 async function startEnsemble(seed: number): Promise<{ readonly elapsedMs: number; readonly trace: string[] }> {
   const random = seededRandom(seed);
   const scheduler = new Scheduler();

@@ -1,7 +1,7 @@
 /**
- * The least that must happen after an election for the next one to mean anything: a leader gathers a quorum, agrees on
- * an epoch with it, brings it to its own state, and makes transactions that count once a quorum has them. A stand-in
- * for the learner protocol, without its packets: the state of a server is no more than its last transaction.
+ * A minimal model of ZAB after an election, so that the next election has a meaningful state to compare. A leader
+ * gathers a quorum, agrees on an epoch with it, synchronizes it, and proposes transactions that are committed once a
+ * quorum has them. The model does not use the real packets, and a server's data is only its last zxid.
  */
 
 import type { QuorumVerifier } from '../../../src/core/model/quorum.ts';
@@ -9,7 +9,7 @@ import { hostOf } from './election-node.ts';
 import type { Scheduler } from './scheduler.ts';
 import type { SimNetwork, SimSocket } from './sim-network.ts';
 
-/** What survives a crash. Transactions are numbers, epoch * 2^32 and a counter. */
+/** The state that survives a crash. A zxid is represented as the number epoch * 2^32 + counter. */
 export interface Disk {
   lastZxid: number;
   currentEpoch: number;
@@ -28,11 +28,11 @@ type Word =
   | { readonly say: 'ping' };
 
 export interface MiniEvents {
-  /** This part is over: look for a leader. */
+  /** Called when the server stops leading or following, and must start a new election. */
   onEnded(): void;
-  /** The epoch stands; from here on latecomers hear of it. */
+  /** Called when the epoch is established. From then on, servers that join later are given this epoch. */
   onServing(epoch: number): void;
-  /** Leader: a quorum has it. */
+  /** Called on the leader when a quorum has acknowledged the transaction. */
   onCommitted(zxid: number): void;
 }
 
@@ -45,7 +45,7 @@ const TRIES = 10;
 
 const bytesOf = (word: Word): Uint8Array => new TextEncoder().encode(`${JSON.stringify(word)}\n`);
 
-/** Puts words together again, a line each, however they were cut on the way. */
+/** Returns a function that reassembles newline-delimited messages from arbitrary chunks. */
 function hearing(hear: (word: Word) => void): (bytes: Uint8Array) => void {
   let rest = '';
   return (bytes) => {
@@ -63,7 +63,7 @@ interface Learner {
   heardMs: number;
 }
 
-/** A term as leader. Ends itself when it has no quorum. */
+/** One term as the leader. The term ends when the leader has no quorum. */
 export class MiniLeader {
   readonly #learners = new Set<Learner>();
   readonly #sid: bigint;
@@ -108,7 +108,7 @@ export class MiniLeader {
     this.#learners.clear();
   }
 
-  /** Makes a transaction; it is committed when a quorum has it. */
+  /** Proposes a transaction, which is committed when a quorum has acknowledged it. */
   propose(): void {
     if (!this.serving) return;
     const first = this.#disk.lastZxid < this.#epoch * EPOCH;
@@ -142,7 +142,7 @@ export class MiniLeader {
         else learner.socket.write(bytesOf({ say: 'epoch', epoch: this.#epoch }));
         return;
       case 'ackEpoch':
-        // A learner that has more than its leader has elected the wrong one.
+        // If a learner has a more recent state than the leader, the election chose the wrong leader.
         if (word.currentEpoch > this.#disk.currentEpoch && !this.#serving) return this.#end();
         if (word.currentEpoch === this.#disk.currentEpoch && word.lastZxid > this.#disk.lastZxid && !this.#serving)
           return this.#end();
@@ -219,7 +219,7 @@ export class MiniLeader {
   }
 }
 
-/** A term as follower or observer of a server that may or may not lead. */
+/** One term as a follower or observer. The elected server may or may not actually be leading. */
 export class MiniLearner {
   readonly #scheduler: Scheduler;
   readonly #network: SimNetwork;

@@ -1,4 +1,7 @@
-/** A proof that finds nothing when something is wrong proves nothing: each of these mistakes must be found, and by its own mark. */
+/**
+ * Checks that the simulation can fail at all: it must detect each deliberately injected bug, with the violation that is
+ * typical of that bug.
+ */
 
 import { expect, test } from 'vitest';
 import { PLANTED } from './planted.ts';

@@ -1,4 +1,6 @@
-/** Mistakes that an implementation of the protocol might make: each is one small change to a source file. */
+/**
+ * Bugs that an implementation of the protocol might have. Each one is injected by a small patch to the source files.
+ */
 
 export interface Change {
   readonly file: string;
@@ -9,9 +11,9 @@ export interface Change {
 export interface Planted {
   readonly name: string;
   readonly changes: readonly Change[];
-  /** What finds it. */
+  /** Matches the violations that reveal this bug. */
   readonly finds: RegExp;
-  /** In so many seeds at the latest. */
+  /** The maximum number of seeds that the simulation may need to detect the bug. */
   readonly seeds: number;
   /** The search starts here instead of at 1, to skip seeds that are known not to find the fault. */
   readonly firstSeed?: number;
@@ -20,7 +22,7 @@ export interface Planted {
 const replication = 'src/server/replication';
 const peer = 'src/server/peer';
 
-/** No mistake: it lets a member be older than the others (ensemble/old-member.ts). */
+/** These patches are not a bug. They let one server act as an older release than the others. */
 export const OLD_MEMBER: readonly Change[] = [
   {
     file: `${replication}/quorum/agreed.ts`,
@@ -37,7 +39,8 @@ export const OLD_MEMBER: readonly Change[] = [
 
 export const PLANTED: readonly Planted[] = [
   {
-    // Elections look at epoch and history as well, so that this check seldom decides: here they look at the epoch and the id alone.
+    // Elections also compare epoch and zxid, so this check rarely matters. The second patch makes elections compare
+    // only the epoch and the server id.
     name: 'the check of epoch and history is skipped when a server promises',
     changes: [
       {
@@ -97,7 +100,7 @@ export const PLANTED: readonly Planted[] = [
         replace: 'this.#out.persist(txn); proposals.ack(this.#options.sid, txn.header.zxid);',
       },
     ],
-    // With a single server that is before anybody could be told.
+    // With a single server, the commit happens even before the simulation has recorded the proposal.
     finds:
       /which nobody proposed|no quorum has it|without the committed|is lost|not part of the history|began at|after 0x/,
     seeds: 600,

@@ -1,6 +1,6 @@
 /**
- * Simulated time: what is to happen, in order. Must hold: the same calls give the same order, whatever machine runs it;
- * of two things due at the same moment the one asked for first comes first.
+ * Runs callbacks in simulated time. The same calls must give the same order on every machine. Callbacks that are due at
+ * the same time run in the order in which they were scheduled.
  */
 
 interface Due {
@@ -18,7 +18,11 @@ export class Scheduler {
     return this.#nowMs;
   }
 
-  /** Calls `fn` after `delayMs`. @returns takes it back */
+  /**
+   * Calls `fn` after `delayMs`.
+   *
+   * @returns A function that cancels the call.
+   */
   after(delayMs: number, fn: () => void): () => void {
     const due: Due = { atMs: this.#nowMs + Math.max(0, delayMs), order: this.#order++, fn };
     this.#push(due);
@@ -27,7 +31,11 @@ export class Scheduler {
     };
   }
 
-  /** Lets time pass until then, or until `done` says so. @returns whether `done` did */
+  /**
+   * Advances the time to `untilMs`, or stops earlier when `done` returns true.
+   *
+   * @returns The last result of `done`.
+   */
   run(untilMs: number, done: () => boolean = () => false): boolean {
     for (let next = this.#heap[0]; next !== undefined && next.atMs <= untilMs; next = this.#heap[0]) {
       this.#pop();
@@ -41,7 +49,11 @@ export class Scheduler {
     return done();
   }
 
-  /** Does the next thing that is due by then. @returns false when there is none */
+  /**
+   * Runs the next callback that is due by `untilMs`.
+   *
+   * @returns False if no callback is due by then.
+   */
   runOne(untilMs: number): boolean {
     for (let next = this.#heap[0]; next !== undefined && next.atMs <= untilMs; next = this.#heap[0]) {
       this.#pop();

@@ -1,7 +1,7 @@
 /**
- * A network of simulated TCP: each connection keeps its order, different ones overtake each other; connections can be
- * cut, and pairs of hosts can be parted, which is noticed only by silence. In: who listens, who connects, faults. Out:
- * calls of the ends' handlers. Must hold: all chance comes from the given source.
+ * A simulated TCP network. Each connection delivers in order, but different connections can overtake each other.
+ * Connections can be dropped, and pairs of hosts can be partitioned, which the hosts notice only as silence. All
+ * randomness must come from the given random sources.
  */
 
 import { below, type Random } from '../../../src/core/base/random.ts';
@@ -12,12 +12,15 @@ export interface SimHandler {
   onClose(): void;
 }
 
-/** One end of a connection. */
+/** One end of a simulated connection. */
 export interface SimSocket {
-  /** The same number at both ends, and at no other connection. */
+  /** A unique id of the connection, which is the same at both ends. */
   readonly wire: number;
   write(bytes: Uint8Array): void;
-  /** What was written still arrives; the other end then hears of the close. The own handler hears nothing more. */
+  /**
+   * Closes the connection. Data that was already written still arrives, and then the other end sees the close. This
+   * end's handler is not called again.
+   */
   close(): void;
 }
 
@@ -28,11 +31,11 @@ type Arrival = (handler: SimHandler | null) => void;
 interface End {
   readonly host: string;
   handler: SimHandler | null;
-  /** Its host went down without a word. */
+  /** Whether the host of this end crashed without closing its connections. */
   dead: boolean;
-  /** On the way to this end, in order. */
+  /** The deliveries that are in flight to this end, in order. */
   readonly coming: { readonly atMs: number; readonly what: Arrival }[];
-  /** Whether somebody looks after `coming`. */
+  /** Whether the next delivery from `coming` has been scheduled. */
   pumping: boolean;
 }
 
@@ -45,7 +48,7 @@ interface Wire {
 const DELAY_MS = 20;
 const SLOW_DELAY_MS = 400;
 const SLOW_ONE_IN = 40;
-/** No socket gives more at a time. */
+/** A real socket never delivers a larger chunk. */
 const PIECE_BYTES = 64 * 1024;
 const CUT_ONE_IN = 20;
 
@@ -58,14 +61,20 @@ export class SimNetwork {
   #wires: Wire[] = [];
   #wireCount = 0;
 
-  /** @param cuts the chance that decides in which pieces things arrive, of its own: the rest of a run is as it is without */
+  /**
+   * @param chunkRandom The random source that decides how writes are split into chunks. With a separate source, the
+   *   splitting does not change the rest of the run.
+   */
   constructor(scheduler: Scheduler, random: Random, cuts: Random = random) {
     this.#scheduler = scheduler;
     this.#random = random;
     this.#cuts = cuts;
   }
 
-  /** @param accept null refuses the connection @returns ends it; what was accepted stays */
+  /**
+   * @param accept Returns the handler for a new connection, or null to refuse it.
+   * @returns A function that stops listening. Accepted connections stay open.
+   */
   listen(host: string, port: number, accept: Accept): () => void {
     const key = `${host}:${port}`;
     this.#listeners.set(key, accept);
@@ -74,7 +83,9 @@ export class SimNetwork {
     };
   }
 
-  /** Opens a connection; `onOpen` gives the handler, `onFail` tells that nobody answers or refuses. */
+  /**
+   * Opens a connection. `onOpen` returns its handler, and `onFail` is called if the connection times out or is refused.
+   */
   connect(
     from: string,
     to: { readonly host: string; readonly port: number },
@@ -103,7 +114,10 @@ export class SimNetwork {
     });
   }
 
-  /** The host is gone: nobody listens; its connections end, or with `silently` are never heard of again. */
+  /**
+   * Simulates the crash of a host. Its listeners are removed, and its connections are closed. With `silently`, the
+   * other ends are not notified.
+   */
   crash(host: string, silently: boolean): void {
     for (const key of [...this.#listeners.keys()]) if (key.startsWith(`${host}:`)) this.#listeners.delete(key);
     for (const wire of this.#wires) {
@@ -124,7 +138,7 @@ export class SimNetwork {
     this.#parted.clear();
   }
 
-  /** Cuts some of the connections that are open; both ends hear of it. */
+  /** Drops a random subset of the open connections. Both ends see the close. */
   cutSome(): void {
     for (const wire of this.#wires) {
       if (!wire.open || below(this.#random, 3) > 0) continue;
@@ -158,7 +172,7 @@ export class SimNetwork {
     };
   }
 
-  /** What is written at one go need not arrive so. */
+  /** Splits a write into chunks, because one TCP write can arrive as several reads. */
   #pieces(bytes: Uint8Array): Uint8Array[] {
     const first =
       bytes.length > 1 && below(this.#cuts, CUT_ONE_IN) === 0 ? 1 + below(this.#cuts, bytes.length - 1) : bytes.length;
@@ -186,7 +200,7 @@ export class SimNetwork {
     this.#scheduler.after(atMs - this.#scheduler.nowMs, () => this.#pump(wire, to));
   }
 
-  /** One after the other: what cannot arrive holds up all that is behind it, as TCP does while it tries again. */
+  /** Delivers data in order. A delivery that cannot arrive blocks all later ones, as in TCP during retransmission. */
   #pump(wire: Wire, to: 0 | 1): void {
     const end = wire.ends[to];
     const back = !end.dead || this.#isUp(end.host);
@@ -199,7 +213,7 @@ export class SimNetwork {
     end.pumping = behind !== undefined;
     if (behind !== undefined)
       this.#scheduler.after(Math.max(0, behind.atMs - this.#scheduler.nowMs), () => this.#pump(wire, to));
-    // A host that is back does not know the connection, and resets it.
+    // A restarted host does not know the connection, and resets it.
     if (end.dead) this.#end(wire, to === 0 ? 1 : 0);
     else next?.what(end.handler);
   }

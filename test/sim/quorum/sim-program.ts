@@ -1,4 +1,4 @@
-/** Runs scripts/sim.mjs, as people do. */
+/** Runs the simulator script as a child process, in the same way as a developer does. */
 
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,7 +11,10 @@ export interface SimRun {
   readonly output: string;
 }
 
-/** @param env SIM_SEED and the like; what the tests were started with is passed on; undefined takes it away */
+/**
+ * @param env Variables such as SIM_SEED, which override the inherited environment. An undefined value removes the
+ *   variable.
+ */
 export async function runSimulator(
   args: readonly string[],
   changes: readonly Change[] = [],

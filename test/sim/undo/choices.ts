@@ -14,7 +14,7 @@ export const OPEN = 'world:anyone:cdrwa';
 
 /** ACLs that give the app every permission. */
 const PERMISSIVE_ACLS = [OPEN, OPEN, `${ALICE}:cdrwa,${BOB}:cdrwa`, `${ALICE}:cdrwa,world:anyone:cdrw`];
-/** For the app these are masked, unreadable, readable only with ADMIN, and read-only. */
+/** For the app, these ACLs make a znode masked, unreadable, readable only with ADMIN, and read-only, in that order. */
 const RESTRICTIVE_ACLS = [
   `world:anyone:cdrw,${BOB}:a`,
   `${BOB}:cdrwa`,
@@ -26,7 +26,10 @@ export const toAcl = (text: string): Acl[] => text.split(',').map((entry) => par
 
 export class Choices {
   readonly #random: Random;
-  /** Whether this scenario has ACLs that restrict the app. Most do not, because they excuse many failures. */
+  /**
+   * Whether this scenario has ACLs that restrict the app. Most scenarios do not, because such ACLs make the model
+   * accept many failures.
+   */
   readonly #restrictive: boolean;
   #serial = 0;
 
@@ -43,12 +46,12 @@ export class Choices {
     return items[below(this.#random, items.length)] as T;
   }
 
-  /** A value that has not been used before. */
+  /** Returns a value that has not been used before. */
   value(): string {
     return `v${++this.#serial}`;
   }
 
-  /** An ACL that has not been used before, or now and then a common one. */
+  /** Returns an ACL that has not been used before, or occasionally a common one. */
   acl(): string {
     const base = this.pick(this.#restrictive && this.chance(25) ? RESTRICTIVE_ACLS : PERMISSIVE_ACLS);
     return this.chance(25) ? base : this.uniqueAcl(base);
@@ -58,12 +61,12 @@ export class Choices {
     return `${base},ip:10.0.${++this.#serial >> 8}.${this.#serial & 255}:r`;
   }
 
-  /** An ACL for the app to set, which may be one that the server expands. */
+  /** Returns an ACL for the app to set. It may use the `auth` scheme, which the server expands. */
   requestedAcl(): string {
     return this.chance(30) ? this.pick(['auth::cdrwa', 'auth::cdrwa,world:anyone:cdrwa']) : this.acl();
   }
 
-  /** An existing znode below /t. */
+  /** Returns the path of an existing znode below /t. */
   path(tree: Tree): string {
     const paths = [...tree.keys()].filter((path) => path.startsWith('/t/'));
     return paths.length === 0 ? '/t/missing' : this.pick(paths);
@@ -73,7 +76,7 @@ export class Choices {
     return [...new Set([this.path(tree), this.path(tree), this.path(tree)])];
   }
 
-  /** A path whose parent exists. There are few names, so that the path often exists too. */
+  /** Returns a path whose parent exists. There are few names, so the path itself often exists too. */
   childPath(tree: Tree): string {
     return joinPath(this.chance(25) ? '/t' : this.path(tree), this.pick(['a', 'b', 'c', 'd']));
   }

@@ -42,7 +42,10 @@ export class Model {
   /** Maps the czxid and path of a znode that undo recreated to the czxid of its first predecessor. */
   readonly #origins = new Map<string, bigint>();
 
-  /** Each write is applied at most once, and an operation that reports success did what it promised. */
+  /**
+   * Checks that each write was applied at most once, and that an operation that reported success produced the expected
+   * state.
+   */
   checkOperation({ changes }: OperationLog, promised: Promised | null, tree: Tree): void {
     const contested = changes.filter(({ author }) => author === 'other').map(({ path }) => path);
     const writes = new Set<string>();
@@ -65,7 +68,7 @@ export class Model {
     }
   }
 
-  /** @param history every change since the operation began, which may excuse a znode that was not restored */
+  /** @param history Every change since the operation began. Such a change may justify that a znode was not restored. */
   checkUndo(operation: OperationLog, undo: UndoLog, history: readonly Change[]): void {
     const effects = summarize(operation.changes);
     const own = undo.changes.filter(({ author }) => author === 'app');

@@ -31,7 +31,7 @@ export class Link {
   readonly author: Author;
   /** Requests that the server has not received yet. */
   readonly frames: Buffer[] = [];
-  /** How many chunks the server has sent. */
+  /** The number of chunks that the server has sent. */
   replies = 0;
   /** While this is set, replies are lost. */
   losesReplies = false;
@@ -70,7 +70,7 @@ export class Link {
     }
   }
 
-  /** The next request, if it is a write. The first frame of a connection is the handshake. */
+  /** Returns the next request if it is a write. The first frame of a connection is the handshake. */
   peekWrite(): WriteRequest | null {
     const frame = this.frames[0];
     const type = frame === undefined || this.#delivered === 0 ? undefined : WRITE_OPCODES.get(frame.readInt32BE(8));
@@ -109,7 +109,7 @@ export class Network {
     };
   }
 
-  /** A link that has a request to deliver. */
+  /** Returns a link that has a request to deliver. */
   findPending(author?: Author): Link | undefined {
     return this.#links.find((link) => link.frames.length > 0 && (author ?? link.author) === link.author);
   }

@@ -1,4 +1,7 @@
-/** One random operation for each write path of the app, with the state that it promises when it reports success. */
+/**
+ * Creates one random operation for each write path of the app, together with the state that is expected if it reports
+ * success.
+ */
 
 import type { TransferWork } from '../../../src/app/contract/jobs.ts';
 import { isWithin, joinPath, parentPath } from '../../../src/core/model/zpath.ts';
@@ -12,7 +15,7 @@ export type Promised = readonly (readonly [path: string, znode: Partial<Pick<Zno
 export interface Operation {
   readonly title: string;
   readonly promised: Promised;
-  /** @returns whether the app reported complete success, and what the console printed */
+  /** @returns Whether the app reported complete success, and what the console printed. */
   run(): Promise<{ readonly succeeded: boolean; readonly output?: string }>;
 }
 type OperationFactory = (world: UndoWorld, choices: Choices) => Operation;

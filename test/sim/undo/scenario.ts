@@ -18,7 +18,7 @@ type Interference = 'setData' | 'setAcl' | 'createChild' | 'delete' | 'recreate'
 
 interface Performed extends OperationLog {
   readonly title: string;
-  /** The position of its first change in the world's log. */
+  /** The index of the operation's first change in the simulation's change log. */
   readonly start: number;
   readonly recorded: readonly HistoryOperation[];
   readonly output: string;
@@ -34,7 +34,7 @@ function addReason({ reported }: UndoReport, path: string, reason: string): void
   if (!reported.has(path)) reported.set(path, reason);
 }
 
-/** @param counts counts what the run covered */
+/** @param counts Receives the number of times that the run covered each operation, fault and skip reason. */
 export async function runScenario(seed: number, counts: Map<string, number>): Promise<void> {
   const scenario = new Scenario(await UndoWorld.start(), new Choices(seed), counts);
   try {

@@ -1,4 +1,4 @@
-/** The app's services and a second client on the embedded server, in simulated time, with a log of every change. */
+/** Runs the app's services and a second client against the embedded server in simulated time, and logs every change. */
 
 import { silentLogger } from '../../../src/core/base/logger.ts';
 import { seededRandom } from '../../../src/core/base/random.ts';
@@ -31,7 +31,7 @@ export interface Znode {
   readonly version: number;
   readonly aversion: number;
   readonly data: string | null;
-  /** The entries as text, with commas between them. */
+  /** The ACL entries as comma-separated text. */
   readonly acl: string;
   readonly ephemeral: boolean;
 }
@@ -47,7 +47,7 @@ export interface Change {
 
 export type Fault = 'none' | 'loseRequest' | 'loseReply';
 
-/** A command that the services refused or could not finish. */
+/** Thrown when the services reject a call or cannot complete it. */
 export class CallFailed extends Error {
   readonly failure: Failure;
 
@@ -107,14 +107,18 @@ export class UndoWorld {
     return world;
   }
 
-  /** Calls the services as the window does. @throws CallFailed */
+  /**
+   * Calls the services as the UI does.
+   *
+   * @throws CallFailed if the call fails.
+   */
   async call<N extends CommandName>(name: N, params: Params<N>): Promise<Result<N>> {
     const outcome = await this.run(this.#dispatcher.call(`call-${++this.#calls}`, name, params));
     if (!outcome.ok) throw new CallFailed(outcome.failure);
     return outcome.value as Result<N>;
   }
 
-  /** Runs a command in the window's console, and answers every question with yes. */
+  /** Runs a command in the UI's console, and answers every prompt with yes. */
   async runConsole(text: string): Promise<{ readonly failed: boolean; readonly output: string }> {
     this.#consoleLines = [];
     await this.call('console.run', { consoleId: 'console', connectionId: this.connectionId, text, language: 'en' });
@@ -128,7 +132,11 @@ export class UndoWorld {
     return this.#jobs.get(jobId) as TransferJob;
   }
 
-  /** Moves the network and the clock until the work is done. @param author whose requests are delivered meanwhile */
+  /**
+   * Advances the network and the clock until `work` settles.
+   *
+   * @param author If given, only this client's requests are delivered in the meantime.
+   */
   async run<T>(work: Promise<T>, author?: Author): Promise<T> {
     let done = false;
     void Promise.allSettled([work]).then(() => (done = true));

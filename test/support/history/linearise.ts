@@ -1,11 +1,12 @@
 /**
- * Whether the history of one node's data could be that of a single copy, each operation taking effect at one moment
- * between its call and its answer. In: operations with their times and outcomes. Out: null, or where no order goes on.
- * Must hold: what has an unknown outcome may have taken effect at any moment after its call, or never.
+ * Checks whether the history of one znode's data is linearizable: each operation must take effect at one instant
+ * between its call and its reply. A write with an unknown outcome may have taken effect at any time after its call, or
+ * never.
  *
- * In general such a question needs a search (Wing and Gong; Lowe). Here versions leave no choice: an answered write
- * says which one it made, and a read which one it saw. What changes nothing may come as early as it fits, and a write
- * with an unknown outcome took effect only where a version would have no other maker.
+ * In general this check needs a search (Wing and Gong; Lowe). Here the versions determine the order, because a
+ * successful write returns the version that it created and a read returns the version that it saw. An operation that
+ * changes nothing is placed as early as it fits. A write with an unknown outcome is placed only where no other write
+ * can have created a version.
  */
 
 export interface Register {
@@ -14,9 +15,12 @@ export interface Register {
 }
 
 export type Action =
-  /** @property value unlike every other write's @property expects the version that it asks for; null: any */
+  /**
+   * A write. `value` must differ from that of every other write. `expects` is the expected version, or null for any
+   * version.
+   */
   | { readonly kind: 'write'; readonly value: string; readonly expects: number | null; readonly outcome: Outcome }
-  /** Answered only: a read without an answer says nothing. */
+  /** A completed read. Reads without a reply are omitted, because they give no information. */
   | { readonly kind: 'read'; readonly saw: Register };
 
 export type Outcome =
@@ -26,17 +30,17 @@ export type Outcome =
 
 export interface Operation {
   readonly client: string;
-  /** ms, on one clock for all clients. */
+  /** The time of the call in milliseconds, on a clock that all clients share. */
   readonly calledMs: number;
-  /** Infinity when nothing came back. */
+  /** The time of the reply, or Infinity if no reply arrived. */
   readonly answeredMs: number;
   readonly action: Action;
 }
 
 /**
- * Looks for an order.
+ * Searches for a linear order of the operations.
  *
- * @returns null when there is one, else a line that names the operations that fit nowhere
+ * @returns Null if an order exists. Otherwise, a message that names the operations that cannot be placed.
  */
 export function explainHistory(initial: Register, operations: readonly Operation[]): string | null {
   return new Order(initial, operations).explain();
@@ -50,13 +54,13 @@ interface Perhaps {
 }
 
 class Order {
-  /** Answered and not in the order yet, by the time of the call. */
+  /** The completed operations that have not been placed yet, sorted by call time. */
   #left: Operation[] = [];
-  /** With an unknown outcome and not in the order, likewise. */
+  /** The writes with an unknown outcome that have not been placed yet, sorted by call time. */
   readonly #perhaps: Perhaps[] = [];
-  /** Versions that an answered write made. */
+  /** The versions that successful writes created. */
   readonly #made = new Set<number>();
-  /** Versions that somebody saw. */
+  /** The value of each version that a read returned. */
   readonly #seen = new Map<number, string>();
   readonly #seenValues = new Set<string>();
   #state: Register;
@@ -89,7 +93,7 @@ class Order {
     return null;
   }
 
-  /** Those that may be next: called before any other that is left was answered. */
+  /** Returns the operations that can be next: those that were called before any other remaining operation completed. */
   #due(): { due: Operation[]; deadlineMs: number } {
     let deadlineMs = Infinity;
     const due: Operation[] = [];
@@ -101,7 +105,7 @@ class Order {
     return { due: due.filter(({ calledMs }) => calledMs <= deadlineMs), deadlineMs };
   }
 
-  /** What changes nothing comes first: later it might not fit. */
+  /** Places one candidate. Operations that change nothing go first, because they might no longer fit after a write. */
   #takeOne(due: readonly Operation[]): boolean {
     const isWrite = ({ action }: Operation): boolean => action.kind === 'write' && action.outcome.kind === 'written';
     for (const one of [...due.filter((each) => !isWrite(each)), ...due.filter(isWrite)]) {
@@ -115,7 +119,11 @@ class Order {
     return false;
   }
 
-  /** The one whose value was seen; else one that fits nowhere else; else the earliest, for any later one would do as well. */
+  /**
+   * Places a write with an unknown outcome as the creator of the next version. It prefers the write whose value was
+   * read, then a conditional write (which fits nowhere else), and then the earliest write (any later one would be
+   * equivalent).
+   */
   #takePerhaps(deadlineMs: number): boolean {
     const version = this.#state.version + 1;
     if (this.#made.has(version)) return false;
@@ -132,7 +140,7 @@ class Order {
   }
 }
 
-/** @returns the node's data afterwards; null when it could not have ended like this here */
+/** @returns The state after the action, or null if the action's result is impossible in this state. */
 function apply(state: Register, action: Action): Register | null {
   if (action.kind === 'read')
     return action.saw.version === state.version && action.saw.value === state.value ? state : null;

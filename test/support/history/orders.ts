@@ -1,29 +1,29 @@
 /**
- * What zxids and versions tell of a history over all nodes: one order of writes that agrees with the clients' clock,
- * reads behind a `sync` that are never behind an acknowledged write, and no client that goes back in time. In: what
- * clients were answered. Out: complaints, none for a sound history.
+ * Uses zxids and versions to check the ordering guarantees across all znodes: writes have one total order that agrees
+ * with real time, a read after `sync` never misses an acknowledged write, and no client sees an older state than it has
+ * seen before.
  */
 
 export interface Answered {
   readonly client: string;
-  /** ms, on one clock for all clients. */
+  /** The time of the call in milliseconds, on a clock that all clients share. */
   readonly calledMs: number;
   readonly answeredMs: number;
-  /** Of a write, its own transaction's; of a read, the last one that its server had. */
+  /** For a write, the zxid of its transaction. For a read, the last zxid of the server that replied. */
   readonly zxid: bigint;
-  /** write; read behind a sync on the same connection; read */
+  /** A `syncedRead` is a read that follows a sync on the same connection. */
   readonly kind: 'write' | 'syncedRead' | 'read';
   readonly path: string;
-  /** The data's version that was made or seen. */
+  /** The data version that the write created or the read returned. */
   readonly version: number;
 }
 
-/** Every complaint about the order of answers. */
+/** Returns a message for each violation of the ordering guarantees, or an empty list if there is none. */
 export function complainOfOrder(answers: readonly Answered[]): string[] {
   return [...complainOfTime(answers), ...complainOfDoubles(answers), ...complainOfClients(answers)];
 }
 
-/** Whoever is called after a write was acknowledged comes behind it. */
+/** Checks that a write or synced read is ordered after every write that was acknowledged before it was sent. */
 function complainOfTime(answers: readonly Answered[]): string[] {
   const complaints: string[] = [];
   const acknowledged = answers.filter(({ kind }) => kind === 'write').sort((a, b) => a.answeredMs - b.answeredMs);
@@ -44,7 +44,7 @@ function complainOfTime(answers: readonly Answered[]): string[] {
   return complaints;
 }
 
-/** A transaction is one client's; a version of a node is made once. */
+/** Checks that no two writes have the same zxid, or created the same version of a znode. */
 function complainOfDoubles(answers: readonly Answered[]): string[] {
   const complaints: string[] = [];
   const seen = new Map<string, Answered>();
@@ -59,7 +59,10 @@ function complainOfDoubles(answers: readonly Answered[]): string[] {
   return complaints;
 }
 
-/** Answers of one client, in the order in which it asked: never an older state than it has seen. */
+/**
+ * Checks that no client sees an older state than it has already seen. Each client's requests must be listed in the
+ * order in which it sent them.
+ */
 function complainOfClients(answers: readonly Answered[]): string[] {
   const complaints: string[] = [];
   const last = new Map<string, Answered>();

@@ -1,13 +1,16 @@
 /**
- * Ephemeral nodes as readers saw them behind a `sync`: there while their session lives, gone once when it is over.
- * In: what the owners know, and lists of names with their times. Out: complaints.
+ * Checks ephemeral znodes as readers saw them after a `sync`. An ephemeral znode must exist while its session is alive,
+ * and must not reappear after it has been deleted.
  */
 
 export interface Ephemeral {
   readonly name: string;
-  /** When its creation was acknowledged, ms; Infinity when it never was. */
+  /** The time in milliseconds at which the create was acknowledged, or Infinity if it never was. */
   readonly createdMs: number;
-  /** The owner asked something at this time and was answered in the same session; ms. */
+  /**
+   * The last time in milliseconds at which the session is known to have been alive, because the owner sent a request
+   * then that got a reply.
+   */
   aliveMs: number;
 }
 
@@ -17,7 +20,7 @@ export interface Listing {
   readonly names: ReadonlySet<string>;
 }
 
-/** @param listings by one reader, in order */
+/** @param listings The listings of one reader, in chronological order. */
 export function complainOfPresence(ephemerals: readonly Ephemeral[], listings: readonly Listing[]): string[] {
   const complaints: string[] = [];
   for (const { name, createdMs, aliveMs } of ephemerals) {

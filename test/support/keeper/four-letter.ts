@@ -1,4 +1,4 @@
-/** The replies of the Keeper stand-in to four-letter commands, in the formats of Keeper's FourLetterCommand.cpp. */
+/** The replies of the fake Keeper to four-letter commands, in the formats of Keeper's FourLetterCommand.cpp. */
 
 import type { KeeperRelease } from './releases.ts';
 import type { KeeperSession } from './session.ts';
@@ -15,7 +15,7 @@ export interface MemberState {
   readonly role: 'standalone' | 'leader' | 'follower';
   readonly hasLeader: boolean;
   readonly memberCount: number;
-  /** How many log entries it is behind the leader. */
+  /** The number of log entries by which the member is behind the leader. */
   readonly lag: number;
   readonly ownSessions: readonly KeeperSession[];
   readonly allSessions: readonly KeeperSession[];

@@ -1,4 +1,7 @@
-/** The two ClickHouse Keeper releases that the stand-in imitates. The facts come from Keeper's sources. */
+/**
+ * The two ClickHouse Keeper releases that the fake Keeper imitates. Their properties are taken from Keeper's source
+ * code.
+ */
 
 import { Op } from '../../../src/core/wire/operations.ts';
 
@@ -6,7 +9,7 @@ export interface KeeperRelease {
   readonly version: string;
   /** The numbers of the enabled feature flags. */
   readonly flags: readonly number[];
-  /** The opcodes that it accepts. Any other closes the connection. */
+  /** The opcodes that the release accepts. Any other opcode closes the connection. */
   readonly operations: ReadonlySet<number>;
   /** Whether `srvr` prints the zxid in hexadecimal. */
   readonly hexZxid: boolean;
@@ -38,7 +41,7 @@ export const KEEPER_RELEASES = {
 
 export type KeeperReleaseName = keyof typeof KEEPER_RELEASES;
 
-/** The value of `/keeper/feature_flags`. */
+/** Encodes feature flags as the value of `/keeper/feature_flags`. */
 export function encodeFlags(flags: readonly number[]): Uint8Array {
   const bytes = new Uint8Array((Math.max(...flags) >> 3) + 1);
   for (const flag of flags) bytes[flag >> 3]! |= 0x80 >> (flag & 7);

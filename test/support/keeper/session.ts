@@ -1,4 +1,4 @@
-/** One client session of the Keeper stand-in: its requests, replies and watches. */
+/** One client session of the fake Keeper, with its requests, replies and watches. */
 
 import { createHash } from 'node:crypto';
 import type { Socket } from 'node:net';
@@ -21,7 +21,7 @@ import {
 import type { KeeperRelease } from './releases.ts';
 import type { KeeperStorage, TreeEvent } from './storage.ts';
 
-/** The fields of all request records. Each operation reads only its own. */
+/** The combined fields of all request records. Each operation reads only its own fields. */
 interface Request {
   readonly path: string;
   readonly data: Uint8Array | null;
@@ -61,7 +61,7 @@ export class KeeperSession {
   readonly timeoutMs: number;
   readonly startedAtMs = Date.now();
   readonly identities: Id[] = [];
-  /** Each as `kind path`. */
+  /** The session's watches, each as the string `kind path`. */
   readonly watches = new Set<string>();
   received = 0;
   readonly #context: SessionContext;
@@ -82,7 +82,7 @@ export class KeeperSession {
     const unknown = [type, ...parts.map((each) => each.type)].find((opcode) => !release.operations.has(opcode));
     this.received++;
     if (unknown !== undefined) onUnknownOperation(unknown);
-    // Keeper does not answer closeSession either.
+    // Keeper closes the connection without a reply for an unknown operation, and also for closeSession.
     if (unknown !== undefined || type === Op.closeSession) return void this.socket.end();
     let body: FramePart[] = [];
     let err = 0;
@@ -123,7 +123,7 @@ export class KeeperSession {
     return result === null || codec === null ? [] : [part(codec, result)];
   }
 
-  /** @returns the fields of the reply, or null for a reply without a body */
+  /** @returns The fields of the reply, or null for a reply without a body. */
   #execute(type: number, request: Request): object | null {
     const { storage } = this.#context;
     if (type === Op.ping) return null;
@@ -153,7 +153,7 @@ export class KeeperSession {
       case Op.auth:
         return this.#authenticate(request);
       case Op.addWatch:
-        // Before March 2026 the reply lacked its body.
+        // Before March 2026, Keeper sent the addWatch reply without a body.
         this.watches.add(`${request.mode === AddWatchMode.PERSISTENT ? 'persistent' : 'recursive'} ${path}`);
         return null;
       case Op.checkWatches:
@@ -202,7 +202,7 @@ export class KeeperSession {
     }
   }
 
-  /** A failed part keeps the type of its operation and has no body. */
+  /** Runs a multiRead. The result of a failed operation keeps the operation's type and has no body. */
   #runMultiRead(parts: Parts): FramePart[] {
     const results = parts.flatMap(({ type, request }) => {
       try {

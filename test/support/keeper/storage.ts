@@ -1,4 +1,4 @@
-/** The tree of the Keeper stand-in, with Keeper's own rules for stats, ACLs and null values. */
+/** The tree of the fake Keeper, with Keeper's own rules for stats, ACLs and null values. */
 
 import { equalIds, Perms, type Acl, type Id } from '../../../src/core/model/acl.ts';
 import { ErrorCode } from '../../../src/core/model/error-code.ts';
@@ -10,7 +10,7 @@ import { encodeFlags, type KeeperRelease } from './releases.ts';
 
 export interface KeeperZnode {
   readonly data: Uint8Array;
-  /** Empty for an open znode. */
+  /** An empty list means that the znode is open to all clients. */
   readonly acl: readonly Acl[];
   readonly stat: Stat;
   readonly children: readonly string[];
@@ -39,7 +39,7 @@ function createZnode(data: Uint8Array, acl: readonly Acl[], zxid: bigint, epheme
 
 export class KeeperStorage {
   znodes = new Map<string, KeeperZnode>();
-  /** A plain counter, without an epoch. */
+  /** Keeper's zxid is a plain counter without an epoch. */
   zxid = 0n;
   readonly #release: KeeperRelease;
   #events: TreeEvent[] = [];
@@ -71,7 +71,7 @@ export class KeeperStorage {
     }
   }
 
-  /** @param perms any one of these is enough; 0 checks nothing */
+  /** @param perms The caller needs at least one of these permissions. 0 skips the check. */
   read(path: string, caller: Caller, perms: number): KeeperZnode {
     const znode = this.znodes.get(path);
     if (znode === undefined) throw new KeeperError(ErrorCode.NoNode);
@@ -93,7 +93,7 @@ export class KeeperStorage {
     return created;
   }
 
-  /** It leaves the parent's `pzxid` unchanged. */
+  /** Deletes a znode. Unlike ZooKeeper, Keeper leaves the parent's `pzxid` unchanged. */
   delete(path: string, version: number, caller: Caller | null): void {
     refuseSystemPath(path);
     const parent = parentPath(path) ?? '/';
@@ -105,7 +105,7 @@ export class KeeperStorage {
     this.#events.push({ type: EventType.NodeDeleted, path }, { type: EventType.NodeChildrenChanged, path: parent });
   }
 
-  /** It also increments the parent's `cversion`. */
+  /** Sets the data of a znode. Unlike ZooKeeper, Keeper also increments the parent's `cversion`. */
   setData(path: string, value: Uint8Array | null, version: number, caller: Caller): Stat {
     refuseSystemPath(path);
     this.read(path, caller, Perms.WRITE);

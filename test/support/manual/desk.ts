@@ -1,4 +1,7 @@
-/** Where a reader tries one block of the manual: a new home folder with Zooscope installed, and bash in it. Needs a build. */
+/**
+ * The sandbox in which one code block of the manual runs: a new home folder with Zooscope installed, and a bash shell.
+ * Requires a build.
+ */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,13 +18,17 @@ const COMMAND_MS = 120_000;
 export interface Desk {
   readonly folder: string;
   readonly standIns: StandIns;
-  /** Writes a file, with the stand-ins in it. */
+  /** Writes a file, after replacing the manual's example hosts and paths with those of the fixtures. */
   write(name: string, text: string): void;
-  /** Runs a line with the stand-ins in it, and asserts what is expected. @returns all that it printed */
+  /**
+   * Runs a command line, after replacing its example hosts and paths, and asserts the expected result.
+   *
+   * @returns Everything that the command printed.
+   */
   run(line: string, expected?: Expected): Promise<string>;
 }
 
-/** To be called in a test, with which it goes. */
+/** Must be called inside a test. The sandbox is removed when that test finishes. */
 export function openDesk(standIns: StandIns): Desk {
   const folder = temporaryDirectory();
   onTestFinished(() => removeTemporaryDirectory(folder));
@@ -77,7 +84,7 @@ export function openDesk(standIns: StandIns): Desk {
   return desk;
 }
 
-/** The files that examples name. */
+/** Creates the files that the manual's examples refer to. */
 function furnish(desk: Desk): void {
   const { folder, standIns } = desk;
   cpSync(standIns.keys, folder, { recursive: true });

@@ -1,26 +1,33 @@
 /**
- * What each command of the manual is to do, by the words that it begins with; the longest beginning counts.
- * Must hold: a command without a row is never run, and fails the test. Give a new host or port its place in stand-ins.ts first.
+ * The expected result of each command in the manual, keyed by a prefix of the command. The longest matching prefix
+ * applies. A command without an entry is never run, and fails the test. Before adding a command with a new host or
+ * port, add a replacement for it to the manual's fixtures.
  */
 
 export interface Expected {
-  /** In what it prints, together with `check`. Left out where the page shows the output. */
+  /**
+   * A pattern that the combined output of the command and of `check` must match. It is omitted if the page itself shows
+   * the output.
+   */
   readonly says?: RegExp;
-  /** A command before it, for what the page takes for granted. */
+  /** A command that runs first, to set up the state that the page assumes. */
   readonly given?: string;
-  /** A command after it, which shows what it did. */
+  /** A command that runs afterwards, to show the effect of the command. */
   readonly check?: string;
-  /** Added to it: what a person would type into it, or a free port in place of the usual one. */
+  /**
+   * Text that is appended to the command, such as the input that a user would type, or a free port instead of the
+   * default one.
+   */
   readonly plus?: string;
-  /** It goes on until Ctrl-C. */
+  /** Whether the command runs until it is interrupted with Ctrl-C. */
   readonly stays?: true;
   readonly exitCode?: number;
 }
 
-/** It is only parsed. */
+/** A command of the manual that is only parsed and not run. */
 export interface NotRun {
   readonly why: string;
-  /** The file that runs the like of it. */
+  /** The test file that runs a similar command. */
   readonly by?: string;
 }
 
@@ -93,7 +100,7 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
   'zooscope locks zk1,zk2,zk3 --json': { says: /^\/locks\/nightly-report$/m },
   'zooscope who zk1:2181': {},
 
-  // One server alone is risky.
+  // The check-up warns about a single server, so the exit code is 1.
   'zooscope check "zk1,zk2,zk3"': { exitCode: 1, says: /risky/i },
   'zooscope check zk1,zk2,zk3 --skip': { says: /risky/i },
   'zooscope watch zk1,zk2,zk3': { plus: '--count 1', says: /\/metrics/ },
@@ -126,7 +133,7 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
   'zooscope copy zk1': {},
   'zooscope export zk1 /app -o -': { check: 'zooscope sh zk9 get /app/config', says: /"port": 8080/ },
   'zooscope import app.jsonl zk1:2181 /app --resume': {
-    // A run that stopped at a node which differed, and which is gone since.
+    // Sets up an import that stopped at a conflicting znode, which has since been deleted.
     given: `${EXPORTED}; zooscope sh zk1 set /app/config other; zooscope import app.jsonl zk1 /app || zooscope sh zk1 delete /app/config`,
     check: 'zooscope sh zk1 get /app/config',
     says: /"port": 8080/,
@@ -134,7 +141,7 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
   'head -c -67 app.jsonl': { given: EXPORTED, check: 'tail -n 1 app.jsonl', says: /^(\w{64}) .*"sha256":"\1"/s },
 };
 
-/** The key of a command's row. */
+/** Returns the longest key of MANUAL_EXPECTATIONS that is a prefix of the command line. */
 export const beginningOf = (line: string): string | undefined =>
   Object.keys(EXPECTED)
     .filter((key) => line.startsWith(key))

@@ -1,4 +1,4 @@
-/** The README and the pages of docs/, as Markdown's tokens. */
+/** Parses the README and the pages in docs/ into Markdown tokens. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ export const PAGES = [
     .map((name) => `docs/${name}`),
 ];
 
-/** All of one type, also within lists and tables. */
+/** Returns all tokens of one type in a page, including those inside lists and tables. */
 export function tokensOf<Type extends MarkedToken['type']>(
   page: string,
   type: Type,
@@ -24,10 +24,10 @@ export function tokensOf<Type extends MarkedToken['type']>(
   return found;
 }
 
-/** What stands between backquotes in a page's sentences and tables. */
+/** Returns the text of all inline code spans in a page. */
 export const spansOf = (page: string): string[] => tokensOf(page, 'codespan').map(({ raw }) => raw.slice(1, -1));
 
-/** The same, of the columns that have this head. */
+/** Returns the inline code spans in the table columns that have this heading. */
 export const spansBelow = (page: string, head: string): string[] =>
   tokensOf(page, 'table').flatMap(({ header, rows }) =>
     rows.flatMap(
@@ -38,7 +38,7 @@ export const spansBelow = (page: string, head: string): string[] =>
 
 export interface Block {
   readonly page: string;
-  /** Empty where it names none. */
+  /** The language of the code block, or an empty string if the block specifies none. */
   readonly language: string;
   readonly text: string;
 }
@@ -47,16 +47,16 @@ export const BLOCKS: readonly Block[] = PAGES.flatMap((page) =>
   tokensOf(page, 'code').map(({ lang = '', text }) => ({ page, language: lang, text: `${text}\n` })),
 );
 
-/** The first block of a language. */
+/** Returns the text of the first code block in this language. */
 export const blockIn = (language: string): string => BLOCKS.find((block) => block.language === language)?.text ?? '';
 
 export interface ShownCommand {
   readonly line: string;
-  /** The lines that the page shows as its output. */
+  /** The lines that the page shows as the command's output. */
   readonly prints: readonly string[];
 }
 
-/** The commands of a block for the shell, without comments; none of other blocks. */
+/** Returns the commands of a shell code block, without comments. Returns an empty list for other code blocks. */
 export function commandsOf({ language, text }: Block): ShownCommand[] {
   if (language === 'console')
     return text
@@ -69,6 +69,6 @@ export function commandsOf({ language, text }: Block): ShownCommand[] {
     .replace(/^- run: |(^| +)# .*/gm, '')
     .split('\n')
     .filter((line) => line !== '');
-  // Lines that share a variable need one shell.
+  // Lines that share a variable must run in the same shell.
   return (/^\w+=\$\(/.test(text) ? [lines.join('\n')] : lines).map((line) => ({ line, prints: [] }));
 }

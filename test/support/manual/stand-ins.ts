@@ -1,6 +1,7 @@
 /**
- * What stands in for the hosts, ports, files and moments that the manual names: all of it started here, on loopback.
- * zk1 to zk3 are one embedded server with the tree; a second one takes what would disturb that.
+ * Local replacements for the hosts, ports, files and points in time that the manual mentions. All servers are started
+ * here, on the loopback interface. zk1 to zk3 map to one embedded server with the example tree. A second server
+ * receives the commands that would disturb that tree.
  */
 
 import { once } from 'node:events';
@@ -20,12 +21,12 @@ const PASSWORD = 'of the manual';
 
 export interface StandIns {
   readonly server: ServerHandle;
-  /** The folder of keys and certificates, under their names in the manual. */
+  /** The folder of keys and certificates, which have the file names that the manual uses. */
   readonly keys: string;
   readonly env: Readonly<Record<string, string>>;
-  /** The paths that webhooks were posted to. */
+  /** The URL paths of the webhook requests received so far. */
   readonly posted: readonly string[];
-  /** An example with the stand-ins in it. */
+  /** Replaces the example hosts, ports and paths in a text with those of the fixtures. */
   within(text: string): string;
   stop(): Promise<void>;
 }
@@ -97,7 +98,11 @@ export async function startStandIns(): Promise<StandIns> {
   };
 }
 
-/** @returns the keys of zoo.cfg for them */
+/**
+ * Writes the keys and certificates that the manual mentions.
+ *
+ * @returns The zoo.cfg settings that refer to them.
+ */
 function writeKeys(authority: Authority): Record<string, string> {
   const server = authority.issue({ subject: '/CN=server', names: 'DNS:localhost,IP:127.0.0.1' });
   for (const name of ['authority.pem', 'chain.crt', 'members-trust.pem'])

@@ -1,4 +1,4 @@
-/** The nodes and clients that the manual's examples speak of. */
+/** Creates the znodes and client sessions that the manual's examples refer to. */
 
 import { connect, CreateMode, type ZooKeeper } from '../../../src/hosts/library/client.ts';
 import { pathLineage } from '../../../src/core/model/zpath.ts';
@@ -13,7 +13,7 @@ const EPHEMERAL = 1;
 
 const DELETED: Scene = { ...many('/catalogue/item-1', 20), '/catalogue': node(), '/app/old': node() };
 
-/** What each of some clients makes. */
+/** The znodes that each client creates, with one entry per client. */
 const SCENES: readonly Scene[] = [
   {
     ...WELL.kafka,
@@ -41,7 +41,7 @@ const SCENES: readonly Scene[] = [
 
 export interface Planted {
   readonly clients: readonly ZooKeeper[];
-  /** Zxids as they are typed: before and after /catalogue and /app/old were deleted. */
+  /** The zxids from before and after the deletion of /catalogue and /app/old, in the form that a user types. */
   readonly before: string;
   readonly after: string;
 }

@@ -1,4 +1,4 @@
-/** Runs the check-up on running servers in this process, without building the app. */
+/** Runs the health check-up in this process against running servers, without building the app. */
 
 import { decodeUtf8 } from '../../../src/core/base/text.ts';
 import { parseConnectString } from '../../../src/core/client/connect-string.ts';

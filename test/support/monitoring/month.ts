@@ -1,4 +1,7 @@
-/** A program for bench/monitoring-cost.mjs: 31 days of five simulated servers, up to now. In: a folder and a key. Out: their files, and figures. */
+/**
+ * A program for the monitoring cost benchmark, which simulates five servers for the 31 days up to now. It takes a
+ * folder and a key as arguments, writes the timeline files there, and prints the memory use and load time.
+ */
 
 import { DAY, HOUR, MINUTE } from '../../../src/features/health/core/units.ts';
 import { nodeLogFolder } from '../../../src/platform/transfer/log-folder.ts';
@@ -27,11 +30,12 @@ for (let day = 1; day <= DAYS; day++) {
         nodes: server.nodes + 1,
       });
     }
-    // It ends with a leader whose disk gets slow, and an election.
+    // The month ends with a leader whose disk becomes slow, followed by an election.
     if (leftMs < 2 * HOUR)
       Object.assign(servers.at(5), { fsyncMs: (2 * HOUR - leftMs) / 25_000, latencyMs: (2 * HOUR - leftMs) / 40_000 });
     if (leftMs < HOUR / 2 && servers.leader === 5) servers.elect(2);
-    // Only the last day's pace decides what is in memory: on that day somebody looks all the time.
+    // Only the polling rate of the last day determines the memory use, so that day is polled as often as with the
+    // Health view open.
     const { evidence, events } = await read(leftMs > DAY ? 2 * MINUTE : 4_000);
     await stored.add(evidence.sample, events);
   }

@@ -1,4 +1,4 @@
-/** Runs the real check-up on simulated servers, with a session whose znodes the test provides. */
+/** Runs the real health check-up on simulated servers, with a session whose znodes the test provides. */
 
 import type { Clock } from '../../../src/core/base/clock.ts';
 import type { ZooKeeper } from '../../../src/core/client/api.ts';
@@ -19,11 +19,11 @@ export interface CheckupScene {
   readonly product?: ServerProduct;
   /** The content of /zookeeper/config or /keeper/config. The default names three voters. */
   readonly config?: string;
-  /** The ACLs of the root's children by name. Null is an ACL that may not be read. */
+  /** The ACLs of the root's children by name. Null means that the session may not read the ACL. */
   readonly acls?: Readonly<Record<string, readonly Acl[] | null>>;
   /** The ids of the servers in the connect string. The default is all of them. */
   readonly listed?: readonly number[];
-  /** Runs between the two readings. */
+  /** Runs between the check-up's two samples. */
   readonly between?: () => void;
 }
 
@@ -45,7 +45,7 @@ function createClient({ acls = {}, product = 'zookeeper' }: CheckupScene): ZooKe
   } as unknown as ZooKeeper;
 }
 
-/** The result of each check, as in `fine`, `wrong inferred` or `unknown release 3.6`. */
+/** Returns the result of each check as text, such as `fine`, `wrong inferred` or `unknown release 3.6`. */
 export function summarizeCheckup({ points }: Checkup): Record<string, string> {
   return Object.fromEntries(
     points.map(({ point, state, reason, needs, confidence }) => [
@@ -62,7 +62,7 @@ export async function simulateCheckup(servers: SimulatedServers, scene: CheckupS
   const clock: Clock = {
     monotonicMs: () => nowMs,
     wallMs: () => nowMs,
-    // Only the pause between the readings elapses. Timeouts never do.
+    // Only the pause between the two samples elapses. Longer timers, which are timeouts, never fire.
     after(delayMs, fn) {
       if (delayMs <= 1_000) {
         nowMs += delayMs;

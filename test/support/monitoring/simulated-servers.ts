@@ -1,4 +1,7 @@
-/** Servers that exist only as their answers to four-letter words: counters that run with a clock, at rates that a test sets. */
+/**
+ * Simulated servers that only answer four-letter commands. Their counters advance with a clock, at rates that a test
+ * sets.
+ */
 
 import type { Clock } from '../../../src/core/base/clock.ts';
 import { silentLogger } from '../../../src/core/base/logger.ts';
@@ -14,14 +17,14 @@ export class SimulatedServer {
   state: 'up' | 'down' | 'timesOut' | 'hangs' | 'looking' = 'up';
   perSecond = 200;
   latencyMs = 2;
-  /** 0: it writes nothing. */
+  /** The duration of each fsync. 0 means that the server does not write at all. */
   fsyncMs = 3;
   outstanding = 0;
   nodes = 20_000;
-  /** Further figures of mntr, and answers in place of the usual ones. */
+  /** `figures` adds or overrides mntr metrics. `answers` replaces the whole reply to a four-letter command. */
   figures: Record<string, number> = {};
   answers: Record<string, string> = {};
-  /** The counter of its last zxid. */
+  /** The counter part of the server's last zxid. */
   counter = 1;
   counted = { requests: 0, latency: 0, fsyncs: 0, fsync: 0, uptime: 0 };
 
@@ -41,12 +44,15 @@ export class SimulatedServer {
   }
 }
 
-/** `zk-1:2181` and so on; the last one leads. */
+/**
+ * An ensemble of simulated servers with the addresses `zk-1:2181`, `zk-2:2181` and so on. Initially, the last server is
+ * the leader.
+ */
 export class SimulatedServers {
   readonly all: readonly SimulatedServer[];
   leader: number;
   epoch = 1;
-  /** Null: all. */
+  /** The whitelisted four-letter commands, or null to allow all. */
   allowed: readonly string[] | null = null;
   #atMs = 0;
 
@@ -124,7 +130,10 @@ export class SimulatedServers {
   }
 }
 
-/** The real rounds and monitor on such servers, without a session; time passes by `read` alone. */
+/**
+ * Runs the real polling code and health monitor on simulated servers, without a session. Time advances only when `read`
+ * is called.
+ */
 export function simulatedMonitor(servers: SimulatedServers, rules = DEFAULT_RULES, startMs = Date.UTC(2026, 0, 1)) {
   let nowMs = 0;
   const timers = new Set<{ readonly atMs: number; readonly fn: () => void }>();

@@ -1,6 +1,8 @@
 import type { LensReport } from '../../../src/features/lenses/contract.ts';
 
-/** The sorted codes of a report's warnings and errors. A product that was not recognised counts as a problem. */
+/**
+ * Returns the sorted codes of a report's warnings and errors. A product that was not recognized counts as a problem.
+ */
 export function listProblems(report: LensReport | null): string[] {
   if (report === null) return ['notRecognised'];
   return report.findings

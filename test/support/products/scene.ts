@@ -1,4 +1,7 @@
-/** Trees of products as data: read in memory by lenses, or planted on a server. */
+/**
+ * Describes the znode trees of products as data. A lens can read such a tree in memory, or a test can create it on a
+ * server.
+ */
 
 import { readFileSync } from 'node:fs';
 import type { LensSource, Owner } from '../../../src/features/lenses/core/kit/reader.ts';
@@ -12,18 +15,18 @@ export interface SceneNode {
   readonly data: Uint8Array;
   readonly session?: bigint;
   readonly ageMs?: number;
-  /** The time since the last write; by default its age. */
+  /** The time since the last write. The default is the znode's age. */
   readonly unchangedMs?: number;
   readonly cversion?: number;
   readonly version?: number;
 }
 
-/** By path; parents are implied. */
+/** The znodes of a tree by path. Parent znodes need not be listed. */
 export type Scene = Readonly<Record<string, SceneNode>>;
 
 export const NOW_MS = 1_800_000_000_000;
 
-/** A persistent node; what is neither text nor bytes becomes JSON. */
+/** Returns a persistent znode. A value that is neither text nor bytes is stored as JSON. */
 export const node = (value: unknown = '', more: Partial<SceneNode> = {}): SceneNode => ({
   data:
     value instanceof Uint8Array
@@ -36,22 +39,27 @@ export const under = (root: string, scene: Scene): Scene =>
   Object.fromEntries(Object.entries(scene).map(([path, each]) => [root + path, each]));
 export const without = (scene: Scene, ...paths: string[]): Scene =>
   Object.fromEntries(Object.entries(scene).filter(([path]) => !paths.some((gone) => isWithin(path, gone))));
-/** Sequential nodes. */
+/** Returns `count` empty znodes whose paths are `prefix` followed by a sequence number. */
 export const many = (prefix: string, count: number): Scene =>
   Object.fromEntries(Array.from({ length: count }, (_, at) => [prefix + String(at).padStart(10, '0'), node()]));
 
 /** The first line of a file in test/vectors/products. */
 export interface RecordingHeader<Says> {
   readonly atMs: number;
-  /** What the product's own tools reported at that moment. */
+  /** The output of the product's own tools at the time of the recording. */
   readonly says: Says;
   /** The product's name and version. */
   readonly product?: string;
-  /** The lens to replay it with, and the warnings and errors that the lens must report, as sorted codes. */
+  /**
+   * The lens to replay the recording with, and the sorted codes of the warnings and errors that the lens must report.
+   */
   readonly expected?: { readonly lens: string; readonly root: string; readonly findings: readonly string[] };
 }
 
-/** Each further line. The value has one character per byte. Sessions are numbered from 1; 0 is a persistent znode. */
+/**
+ * One line of a recording after the header. The value has one character per byte. Sessions are numbered from 1, and 0
+ * marks a persistent znode.
+ */
 export type RecordedZnode = [
   path: string,
   value: string,
@@ -64,7 +72,7 @@ export type RecordedZnode = [
 
 export const RECORDINGS_FOLDER = 'test/vectors/products';
 
-/** Shifts the znodes' times so that `atMs` becomes NOW_MS. */
+/** Converts recorded znodes to a fixture, and shifts their times so that `atMs` becomes FIXTURE_NOW_MS. */
 export function toScene(znodes: readonly RecordedZnode[], atMs: number): Scene {
   return Object.fromEntries(
     znodes.map(([path, value, session, ctime, mtime, cversion, version = 0]) => [
@@ -80,7 +88,7 @@ export function toScene(znodes: readonly RecordedZnode[], atMs: number): Scene {
   );
 }
 
-/** The znodes that a real product wrote, as recorded by `npm run test:products`. */
+/** Loads the znodes that a real product wrote, as recorded by `npm run test:products`. */
 export function recorded<Says = readonly Record<string, string | number>[]>(
   name: string,
 ): RecordingHeader<Says> & { readonly scene: Scene } {
@@ -149,7 +157,10 @@ for at in range(0, len(args['nodes']), 200):
     assert not failed, failed
 `;
 
-/** Ephemeral nodes become that client's. Ages are not kept. */
+/**
+ * Creates the tree on a server. The kazoo client's session owns all ephemeral znodes, and the ages of the znodes are
+ * not preserved.
+ */
 export async function plant(kazoo: KazooClient, scene: Scene): Promise<void> {
   const paths = [...new Set(Object.keys(scene).flatMap(pathLineage))].filter(
     (path) => !['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'].includes(path),

@@ -1,5 +1,6 @@
 /**
- * Each product healthy and broken. `recorded` scenes were written by the real product; the others follow its source.
+ * A healthy and a broken tree for each product. The recorded trees were written by the real product, and the others are
+ * based on its source code.
  */
 
 import { ephemeral, many, node, recorded, under, without, type Scene } from './scene.ts';
@@ -89,7 +90,10 @@ const dubbo: Scene = {
   '/dubbo/metadata/carts/r1': node({ services: { cart: { name: 'com.shop.CartService', protocol: 'tri' } } }),
 };
 
-/** Each replica by the number of its node and its state; the first leads. */
+/**
+ * Returns the state of a Solr collection. Each replica is given as its node number and state, and the first replica of
+ * each shard is the leader.
+ */
 export function collection(
   name: string,
   configName: string,
@@ -147,7 +151,10 @@ const solr: Scene = {
   ),
 };
 
-/** A message of Protocol Buffers with the fields 1, 2, …: short texts, and numbers of two bytes. */
+/**
+ * Encodes a Protocol Buffers message with the fields 1, 2, …. It supports only short strings and numbers that take two
+ * bytes.
+ */
 export const message = (...fields: (string | number)[]): Uint8Array =>
   Uint8Array.from(
     fields.flatMap((field, at) =>
@@ -263,7 +270,7 @@ export const BROKEN: Record<LensId, Scene> = {
   },
 };
 
-/** Trees with the names of a product that are none. */
+/** Subtrees that use the znode names of a product but do not belong to that product. */
 export const LOOK_ALIKES: Scene = {
   ...under('/kafka', {
     '/brokers/ids/smith': node('an insurance broker'),
@@ -308,7 +315,7 @@ export const LOOK_ALIKES: Scene = {
   '/backup/zookeeper/quota': node(),
 };
 
-/** For the lens that docs/writing-a-lens.md has as its example. */
+/** A tree for the example lens in docs/writing-a-lens.md. */
 export const CANAL: Scene = under('/otter/canal', {
   '/cluster/10.0.6.1:11111': ephemeral(),
   '/destinations/orders/running': ephemeral({ active: true, address: '10.0.6.1:11111' }),

@@ -7,7 +7,10 @@ import * as library from '../../../src/hosts/library/client.ts';
 import { syntaxOf } from '../../../src/features/console/service/arguments.ts';
 import { ALL_COMMANDS } from '../../../src/features/console/service/commands/table.ts';
 
-/** Includes hidden options and aliases, because a renamed flag remains as a hidden alias. */
+/**
+ * Lists the CLI's commands and options. Hidden options and aliases are included, because a renamed flag remains as a
+ * hidden alias.
+ */
 export function listCliFacts(): string[] {
   const parse = vi.spyOn(Command.prototype, 'parse');
   try {

@@ -4,10 +4,10 @@ import { expect, test } from 'vitest';
 import { adler32, crc32, crc32Text, useCrc32 } from '../../../src/core/base/checksum.ts';
 import { below, seededRandom } from '../../../src/core/base/random.ts';
 
-/** A zlib stream ends with the Adler-32 of what went in. */
+/** Computes Adler-32 with zlib: a zlib stream ends with the checksum of its input. */
 const nodeAdler32 = (bytes: Uint8Array): number => deflateSync(bytes).readUInt32BE(deflateSync(bytes).length - 4);
 
-test('both agree with zlib, whole and continued, also for long runs of 0xff', () => {
+test('crc32 and adler32 match zlib, in one pass and incrementally, including long runs of 0xff', () => {
   const random = seededRandom(3);
   const samples = Array.from({ length: 200 }, () =>
     Uint8Array.from({ length: below(random, 9_000) }, () => below(random, 256)),
@@ -24,7 +24,7 @@ test('both agree with zlib, whole and continued, also for long runs of 0xff', ()
   }
 });
 
-test('the runtime’s routine gives the same for a part of long bytes, continued from a signed sum', ({
+test('the native CRC-32 matches the built-in one for a byte range and a signed initial value', ({
   onTestFinished,
 }) => {
   const bytes = Uint8Array.from({ length: 5000 }, (_, n) => n * 7);
@@ -34,14 +34,14 @@ test('the runtime’s routine gives the same for a part of long bytes, continued
   expect(crc32(bytes, -5, 10, 4000)).toBe(own);
 });
 
-test('known values', () => {
+test('crc32 and adler32 return the published check values', () => {
   const text = new TextEncoder().encode('Wikipedia');
   expect(adler32(text)).toBe(0x11e60398);
   expect(crc32(new TextEncoder().encode('123456789'))).toBe(0xcbf43926);
 });
 
 test.each(['', '/', '/a/path-12', '/größe', '/\u{1f512}x', '/\ud800'])(
-  'the sum of a text is that of its UTF-8: %j',
+  'crc32Text equals the CRC-32 of the UTF-8 encoding of %j',
   (text) => {
     expect(crc32Text(text)).toBe(nodeCrc32(new TextEncoder().encode(text)));
   },

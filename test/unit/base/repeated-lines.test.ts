@@ -1,9 +1,9 @@
-/** A line that repeats itself is written once a minute. */
+/** Tests the rate limiting of repeated log lines. */
 
 import { expect, test } from 'vitest';
 import { RepeatedLines } from '../../../src/core/base/repeated-lines.ts';
 
-test('the same of the same subject is written once a minute, and something else at once', () => {
+test('DeduplicatingLogger logs an identical warning once a minute per subject, and a different warning immediately', () => {
   const written: string[] = [];
   let nowMs = 0;
   const lines = new RepeatedLines(

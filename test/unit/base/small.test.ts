@@ -5,15 +5,15 @@ import { invariant, InvariantError, unreachable } from '../../../src/core/base/i
 import { below, seededRandom, shuffled } from '../../../src/core/base/random.ts';
 import { onCancel } from '../../../src/core/base/signal.ts';
 
-describe('bytes', () => {
-  test('hex there and back', () => {
+describe('byte utilities', () => {
+  test('hex encoding round-trips, and invalid hex throws RangeError', () => {
     const bytes = Uint8Array.from({ length: 256 }, (_, i) => i);
     expect(fromHex(toHex(bytes))).toEqual(bytes);
     expect(toHex(new Uint8Array([0, 10, 255]))).toBe('000aff');
     for (const wrong of ['0', 'xy', '0x00', '00 00']) expect(() => fromHex(wrong)).toThrow(RangeError);
   });
 
-  test('joined and compared', () => {
+  test('concatBytes joins arrays, and equalBytes compares content and length', () => {
     expect(concatBytes([new Uint8Array([1]), new Uint8Array(0), new Uint8Array([2, 3])])).toEqual(
       new Uint8Array([1, 2, 3]),
     );
@@ -23,8 +23,8 @@ describe('bytes', () => {
   });
 });
 
-describe('chance', () => {
-  test('a seed gives the same numbers again, another seed others', () => {
+describe('seeded random numbers', () => {
+  test('the same seed repeats the sequence, and another seed changes it', () => {
     const take = (seed: number): number[] => {
       const random = seededRandom(seed);
       return Array.from({ length: 50 }, () => random.uint32());
@@ -34,14 +34,14 @@ describe('chance', () => {
     expect(take(7).every((n) => Number.isInteger(n) && n >= 0 && n < 2 ** 32)).toBe(true);
   });
 
-  test('below stays below and reaches every number', () => {
+  test('bounded integers stay below the bound and cover every value', () => {
     const random = seededRandom(9);
     const seen = new Set(Array.from({ length: 2_000 }, () => below(random, 7)));
     expect([...seen].sort()).toEqual([0, 1, 2, 3, 4, 5, 6]);
     expect(below({ uint32: () => 0xffff_ffff }, 2 ** 32)).toBe(2 ** 32 - 1);
   });
 
-  test('shuffled keeps every item, leaves the list alone, and puts each anywhere', () => {
+  test('shuffling produces every permutation and does not modify the input', () => {
     const items = ['a', 'b', 'c'];
     const random = seededRandom(10);
     const orders = new Set(Array.from({ length: 500 }, () => shuffled(random, items).join('')));
@@ -50,8 +50,8 @@ describe('chance', () => {
   });
 });
 
-describe('events', () => {
-  test('listeners in order, one twice is two, ended ones are silent, those added meanwhile wait', () => {
+describe('Emitter', () => {
+  test('calls listeners in order, once per registration, skipping removed ones and those added during the emit', () => {
     const emitter = new Emitter<number>();
     const seen: string[] = [];
     const listener = (n: number): void => void seen.push(`a${n}`);
@@ -70,7 +70,7 @@ describe('events', () => {
   });
 });
 
-test('onCancel calls at once when it is late, once when it comes, never when it was undone', () => {
+test('onCancel calls back once on abort, immediately if already aborted, and never after unsubscribing', () => {
   const calls: string[] = [];
   const control = new AbortController();
   onCancel(control.signal, () => calls.push('kept'));
@@ -81,7 +81,7 @@ test('onCancel calls at once when it is late, once when it comes, never when it 
   expect(calls).toEqual(['kept', 'late']);
 });
 
-test('invariants say what is wrong', () => {
+test('invariant and unreachable throw errors that describe the violation', () => {
   invariant(true, 'fine');
   expect(() => invariant(false, 'two and 3')).toThrow(new InvariantError('two and 3'));
   expect(() => unreachable('odd' as never, 'phase')).toThrow('unreachable: phase: odd');

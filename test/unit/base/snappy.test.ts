@@ -1,4 +1,4 @@
-/** Snappy blocks: round trips, blocks made by hand, and damage. */
+/** Tests the Snappy block codec with round trips, handwritten blocks and corrupt input. */
 
 import { describe, expect, test } from 'vitest';
 import { below, seededRandom } from '../../../src/core/base/random.ts';
@@ -7,9 +7,9 @@ import { SNAPPY_BLOCK_BYTES_MAX, snappyPack, snappyUnpack, SnappyError } from '.
 const random = seededRandom(5);
 const noise = (length: number, kinds: number): Uint8Array => Uint8Array.from({ length }, () => below(random, kinds));
 
-describe('what is packed and unpacked again is the same', () => {
+describe('Snappy compression', () => {
   test.each([0, 1, 3, 4, 5, 59, 60, 61, 64, 68, 255, 256, 257, 4096, 32768, SNAPPY_BLOCK_BYTES_MAX])(
-    '%i bytes',
+    'round-trips %i bytes',
     (length) => {
       for (const kinds of [1, 2, 3, 20, 256]) {
         const bytes = noise(length, kinds);
@@ -18,24 +18,24 @@ describe('what is packed and unpacked again is the same', () => {
     },
   );
 
-  test('repetition is packed', () => {
+  test('shrinks repetitive input and rejects a block above the size limit', () => {
     expect(snappyPack(new Uint8Array(32768)).length).toBeLessThan(2000);
     expect(() => snappyPack(new Uint8Array(SNAPPY_BLOCK_BYTES_MAX + 1))).toThrow(SnappyError);
   });
 });
 
-test('blocks by the description of the format', () => {
+test('the Snappy decoder reads blocks written according to the format specification', () => {
   const text = (bytes: readonly number[]): string => Buffer.from(snappyUnpack(Uint8Array.from(bytes), 100)).toString();
-  // "ab" and a copy of 6 bytes from 2 back, in each of the three forms of a copy.
+  // The literal "ab", then a copy of 6 bytes at offset 2, in each of the three copy encodings.
   const literal = [1 << 2, 97, 98];
   expect(text([8, ...literal, ((6 - 4) << 2) | 1, 2])).toBe('abababab');
   expect(text([8, ...literal, ((6 - 1) << 2) | 2, 2, 0])).toBe('abababab');
   expect(text([8, ...literal, ((6 - 1) << 2) | 3, 2, 0, 0, 0])).toBe('abababab');
-  // A literal whose length needs a byte of its own.
+  // This literal stores its length in a separate byte.
   expect(text([2, 60 << 2, 1, 97, 98])).toBe('ab');
 });
 
-test('damage gives an error or other bytes, never anything else', () => {
+test('the Snappy decoder returns bounded output or throws SnappyError for corrupt input', () => {
   const whole = snappyPack(noise(3000, 4));
   let errors = 0;
   for (let i = 0; i < 3000; i++) {

@@ -4,7 +4,7 @@ import { decodeTextFile, encodeTextFile } from '../../../src/core/base/text-file
 const LINE = 'dataDir=/data/zoë\r\n';
 const bytes = (encoding: BufferEncoding, text: string): Uint8Array => Uint8Array.from(Buffer.from(text, encoding));
 
-describe('a text file', () => {
+describe('text file encoding', () => {
   test.each([
     ['UTF-8', bytes('utf8', LINE), 'utf-8'],
     ['UTF-8 with a mark', bytes('utf8', `\ufeff${LINE}`), 'utf-8'],
@@ -16,17 +16,17 @@ describe('a text file', () => {
       bytes('utf16le', `\ufeff${LINE}`).map((_byte, at, all) => all[at ^ 1] ?? 0),
       'utf-16be',
     ],
-  ])('is read in %s', (_what, written, encoding) => {
+  ])('decodes %s', (_what, written, encoding) => {
     expect(decodeTextFile(written)).toEqual({ text: LINE, encoding });
   });
 
-  test('may hold one character, or none', () => {
+  test('decodes a file that is empty or has one character', () => {
     expect(
       [new Uint8Array(0), bytes('utf8', '1'), bytes('utf16le', '1')].map((written) => decodeTextFile(written).text),
     ).toEqual(['', '1', '1']);
   });
 
-  test('is put back as it was written, but for UTF-16', () => {
+  test('re-encodes in the original encoding, except that UTF-16 becomes UTF-8', () => {
     for (const encoding of ['utf8', 'latin1'] as const)
       expect(encodeTextFile(decodeTextFile(bytes(encoding, LINE)))).toEqual(bytes(encoding, LINE));
     expect(encodeTextFile(decodeTextFile(bytes('utf16le', LINE)))).toEqual(bytes('utf8', LINE));

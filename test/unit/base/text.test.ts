@@ -8,7 +8,7 @@ const encoder = new TextEncoder();
 
 afterEach(() => useTextRoutines(null));
 
-/** Bytes that are often nearly UTF-8: leads, continuations, ASCII, and the edges of the ranges. */
+/** Generates bytes that are often almost valid UTF-8: lead bytes, continuation bytes, ASCII and range boundaries. */
 function nearlyUtf8(random: Random): Uint8Array {
   const pool = [
     0x00, 0x41, 0x7f, 0x80, 0x8f, 0x90, 0x9f, 0xa0, 0xbf, 0xc0, 0xc1, 0xc2, 0xdf, 0xe0, 0xe4, 0xed, 0xef, 0xf0, 0xf1,
@@ -19,7 +19,7 @@ function nearlyUtf8(random: Random): Uint8Array {
   );
 }
 
-/** Text with lone surrogates, pairs, and characters of every length. */
+/** Generates text with lone surrogates, surrogate pairs and characters of every UTF-8 length. */
 function wildText(random: Random): string {
   const pool = [
     'a',
@@ -43,7 +43,7 @@ describe.each([
   ['the pure routines', null],
   ["Node's routines", nodeTextRoutines],
 ])('%s', (_name, routines) => {
-  test('decode as TextDecoder does, on 20,000 byte strings that are nearly UTF-8', () => {
+  test('decode 20,000 almost valid UTF-8 byte strings like TextDecoder', () => {
     useTextRoutines(routines);
     const random = seededRandom(1);
     for (let i = 0; i < 20_000; i++) {
@@ -54,7 +54,7 @@ describe.each([
     }
   });
 
-  test('encode as TextEncoder does, on 20,000 texts with lone surrogates', () => {
+  test('encode 20,000 strings with lone surrogates like TextEncoder', () => {
     useTextRoutines(routines);
     const random = seededRandom(2);
     for (let i = 0; i < 20_000; i++) {
@@ -65,7 +65,7 @@ describe.each([
     }
   });
 
-  test('decode only the range asked for, and keep a byte order mark', () => {
+  test('decode only the requested range and keep a byte order mark', () => {
     useTextRoutines(routines);
     const bytes = encoder.encode(`\ufeff${'x'.repeat(60)}é!`);
     expect(decodeUtf8(bytes)).toBe(`\ufeff${'x'.repeat(60)}é!`);

@@ -1,4 +1,4 @@
-/** What programs in plain JavaScript do to a client: arguments of other types, and listeners that throw. */
+/** Tests the client against mistakes of plain JavaScript callers: wrong argument types and listeners that throw. */
 
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
@@ -32,7 +32,7 @@ test.each<[string, (zk: ZooKeeper) => Promise<unknown>]>([
   ],
   ['true as the watch', (zk) => zk.getData('/a', { watch: untyped(true) })],
   ['addWatch without a watcher', (zk) => zk.addWatch('/a', 0, untyped(undefined))],
-])('%s is refused, and nothing is sent', async (_name, call) => {
+])('the client rejects %s with BadArguments and sends nothing', async (_name, call) => {
   const { zk, accept } = openWorld();
   const link = await accept();
   await expect(call(zk)).rejects.toMatchObject({
@@ -44,14 +44,14 @@ test.each<[string, (zk: ZooKeeper) => Promise<unknown>]>([
   expect(link.requests()).toEqual([]);
 });
 
-test('so are text as the first credentials, and a path that is none', async () => {
+test('the client rejects a string as initial credentials, and an undefined path', async () => {
   expect(() => openWorld({ auth: [{ scheme: 'digest', auth: untyped('user:password') }] })).toThrow(
     /credentials are a Uint8Array/,
   );
   await expect(openWorld().zk.getData(untyped(undefined))).rejects.toMatchObject({ code: 'BadPath' });
 });
 
-test('bytes of another realm are bytes', async () => {
+test('the client accepts a Uint8Array from another realm', async () => {
   const { zk, accept } = openWorld();
   const link = await accept();
   void zk.setData('/a', runInNewContext('new Uint8Array([7, 8])') as Uint8Array, -1);
@@ -60,7 +60,7 @@ test('bytes of another realm are bytes', async () => {
   expect([reader?.ustring(), [...(reader?.buffer() ?? [])]]).toEqual(['/a', [7, 8]]);
 });
 
-test('a listener that throws keeps nothing from the others', async () => {
+test('a listener that throws does not prevent other listeners from being called', async () => {
   const { zk, accept, logs } = openWorld();
   const told: string[] = [];
   for (const name of ['stateChanges', 'watchEvents', 'requests'] as const) {

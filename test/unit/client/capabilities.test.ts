@@ -1,4 +1,4 @@
-/** How the client identifies a ZooKeeper server, and which requests it then sends. */
+/** Tests how the client identifies a ZooKeeper server, and which requests it then sends. */
 
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../src/core/base/text.ts';
@@ -24,7 +24,7 @@ const formatSrvr = (version: string, mode = 'follower'): string =>
   `Zookeeper version: ${version}-abc, built on 2020\nMode: ${mode}\n`;
 const listSent = (link: FakeLink): string[] => link.requests().map(({ type }) => operationName(type));
 
-/** A client of the servers `a` and `b`. A server without an entry in `versions` never answers `srvr`. */
+/** Connects a client to the servers `a` and `b`. A server without an entry in `versions` never answers `srvr`. */
 async function connect(versions: Record<string, string>, connectString = 'a:1,b:2') {
   const world = openWorld({ connectString, knownServer: undefined });
   const link = await world.accept();
@@ -46,7 +46,7 @@ async function connect(versions: Record<string, string>, connectString = 'a:1,b:
     link.reply(link.requests().at(-1)!.xid, 7n, err, ...body);
     await settle();
   };
-  /** @param config null if the znode is missing */
+  /** @param config The content of the config znode, or null if the znode is missing. */
   const answerConfig = (config: string | null): Promise<void> =>
     config === null
       ? reply(ErrorCode.NoNode)
@@ -57,7 +57,7 @@ async function connect(versions: Record<string, string>, connectString = 'a:1,b:
 const ignore = (promise: Promise<unknown>): void => void promise.catch(() => undefined);
 
 describe('the capability table', () => {
-  test('compares versions by number', () => {
+  test('compares versions numerically', () => {
     expect(['3.10.0', '3.9.7', '3.4', '3.5.3-beta'].sort(compareVersions)).toEqual([
       '3.4',
       '3.5.3-beta',
@@ -73,7 +73,7 @@ describe('the capability table', () => {
       { product: 'keeper', version: '24.1.1.2048', standalone: false },
     ],
     ['This ZooKeeper instance is not currently serving requests', null],
-  ])('reads %j', (reply, evidence) => expect(readSrvrEvidence(reply)).toEqual(evidence));
+  ])('parses the srvr reply %j', (reply, evidence) => expect(readSrvrEvidence(reply)).toEqual(evidence));
 
   test.each([
     [{ version: null, configZnode: 'missing' }, 'no', 'no'],
@@ -87,7 +87,7 @@ describe('the capability table', () => {
   });
 });
 
-describe('identification', () => {
+describe('server identification', () => {
   test('a client that only reads sends nothing extra', async () => {
     const { zk, link, net } = await connect({});
     ignore(zk.getChildren('/'));
@@ -95,7 +95,7 @@ describe('identification', () => {
     expect([listSent(link), net.links.length]).toEqual([['getChildren2'], 1]);
   });
 
-  test('a standalone server costs one read beside the chroot, and later requests keep their order', async () => {
+  test('costs one read outside the chroot on a standalone server, and keeps later requests in order', async () => {
     const { zk, link, net, answerConfig } = await connect({}, 'a:1/app');
     for (const request of [zk.exists('/a'), zk.create('/a', null), zk.delete('/a', -1), zk.create('/b', null)])
       ignore(request);
@@ -114,7 +114,7 @@ describe('identification', () => {
     ['a 3.4 follower has the znode of its leader', { a: '3.4.14', b: '3.5.10' }, MEMBERS, 'create'],
     ['an ensemble does not answer srvr', {}, MEMBERS, 'create'],
     ['3.4 does not answer srvr', {}, null, 'create'],
-  ])('when %s, it chooses the operation that is safe', async (_, versions, config, operation) => {
+  ])('chooses a safe create operation when %s', async (_, versions, config, operation) => {
     const { zk, link, clock, answerConfig, answerSrvr } = await connect(versions);
     ignore(zk.create('/a', null));
     await answerConfig(config);
@@ -130,7 +130,7 @@ describe('identification', () => {
     ['was changed since', 0, { ...STAT, version: 3, mzxid: 9n, numChildren: 1 }, true],
     ['was replaced', 0, { ...STAT, czxid: 9n }, false],
     ['cannot be read', ErrorCode.NoAuth, STAT, false],
-  ])('without create2, the stat is that of the creation if the znode %s', async (_, err, stat, hasServerTime) => {
+  ])('returns the creation-time stat without create2 when the znode %s', async (_, err, stat, hasServerTime) => {
     const { zk, clock, answerConfig, answerSrvr, reply } = await connect({ a: '3.4.14' });
     const created = zk.create('/a', null);
     await answerConfig(null);
@@ -141,7 +141,7 @@ describe('identification', () => {
     expect((await created).stat).toEqual({ ...STAT, ctime, mtime: ctime });
   });
 
-  test('an unsupported request is rejected with the release that it needs, and the next one is sent', async () => {
+  test('rejects an unsupported request with the required release, and sends the next request', async () => {
     const { zk, link, answerConfig, answerSrvr } = await connect({ a: '3.4.14' });
     const container = zk.create('/a', null, { mode: CreateMode.CONTAINER }).catch((error: unknown) => error);
     ignore(zk.sync('/'));
@@ -154,7 +154,7 @@ describe('identification', () => {
     expect(listSent(link)).toEqual(['getData', 'sync']);
   });
 
-  test('a request that waits for the identification is rejected as unsent when the connection breaks', async () => {
+  test('rejects a request that waits for identification as unsent when the connection breaks', async () => {
     const { zk, link, net } = await connect({});
     const result = zk.whoAmI().catch((error: unknown) => error);
     await settle();
@@ -164,14 +164,14 @@ describe('identification', () => {
     expect(srvrLink.state).toBe('closedByClient');
   });
 
-  test('a server that requires authentication fails the create with its own error', async () => {
+  test('fails the create with the server\'s error when the server requires authentication', async () => {
     const { zk, reply } = await connect({});
     const result = zk.create('/a', null).catch((error: unknown) => error);
     await reply(ErrorCode.SessionClosedRequireSaslAuth);
     expect(await result).toMatchObject({ code: 'SessionClosedRequireSaslAuth', path: '/a' });
   });
 
-  test('after a move to a 3.5 server, persistent watches end instead of breaking the connection', async () => {
+  test('removes persistent watches after a move to a 3.5 server, and keeps the connection', async () => {
     const world = await connect({ a: '3.6.4', b: '3.5.10' });
     const events: EventType[] = [];
     const added = world.zk.addWatch('/a', AddWatchMode.PERSISTENT, ({ type }) => events.push(type));

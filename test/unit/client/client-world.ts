@@ -1,4 +1,4 @@
-/** A client in a world that the test holds: fake sockets, a clock that waits, chance from a seed. */
+/** A deterministic client for tests, with fake sockets, a manual clock and seeded randomness. */
 
 import { seededRandom } from '../../../src/core/base/random.ts';
 import type { ClientOptions, StateChange, ZooKeeper } from '../../../src/core/client/api.ts';
@@ -11,9 +11,9 @@ export interface World {
   readonly net: FakeNet;
   readonly zk: ZooKeeper;
   readonly changes: StateChange[];
-  /** What the client's logger was told. */
+  /** The lines that the client has logged. */
   readonly logs: string[];
-  /** Takes the newest attempt through the handshake. */
+  /** Opens the latest connection attempt and completes its handshake. */
   accept(response?: Parameters<FakeLink['welcome']>[0]): Promise<FakeLink>;
 }
 

@@ -37,7 +37,7 @@ test.each([
   ],
   ['10.0.0.1:65535', [['10.0.0.1', 65_535]], ''],
   ['zk_1.example-host.de', [['zk_1.example-host.de', 2181]], ''],
-])('%j', (text, servers, chroot) => {
+])('parseConnectString parses %j', (text, servers, chroot) => {
   expect(parseConnectString(text)).toEqual({ servers: servers.map(([host, port]) => ({ host, port })), chroot });
 });
 
@@ -62,13 +62,13 @@ test.each([
   ['http://a', 'is a URL'],
   ['a/x//y', 'empty name'],
   ['a/../y', 'name ..'],
-])('%j is refused: %s', (text, reason) => {
+])('parseConnectString rejects %j with "%s"', (text, reason) => {
   const parse = (): unknown => parseConnectString(text);
   expect(parse).toThrow(UsageError);
   expect(parse).toThrow(reason);
 });
 
-test('there and back', () => {
+test('a connect string round-trips through parsing and formatting', () => {
   for (const text of ['a:1,b:2/x', '[::1]:2181', 'h:2181'])
     expect(formatConnectString(parseConnectString(text))).toBe(text);
   expect(formatServer({ host: '::1', port: 5 })).toBe('[::1]:5');

@@ -1,4 +1,4 @@
-/** A clock that only moves when it is told to. Must hold: timers fire in the order of their times, promises run between. */
+/** A clock that only the test advances. Timers fire in time order, and promise callbacks run between timers. */
 
 import type { CancelTimer, Clock } from '../../../src/core/base/clock.ts';
 
@@ -8,7 +8,7 @@ interface Timer {
   readonly fn: () => void;
 }
 
-/** Lets every promise that is ready go on. */
+/** Waits until all pending promise callbacks have run. */
 export const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 export class FakeClock implements Clock {
@@ -34,7 +34,7 @@ export class FakeClock implements Clock {
     };
   }
 
-  /** Moves on, firing what is due on the way. */
+  /** Advances the time and fires the timers that become due. */
   async advance(byMs: number): Promise<void> {
     const untilMs = this.nowMs + byMs;
     await settle();
@@ -51,7 +51,7 @@ export class FakeClock implements Clock {
     this.nowMs = untilMs;
   }
 
-  /** The process stands still: time passes, and nothing runs. */
+  /** Simulates a process pause: time passes, but no timer fires. */
   freeze(forMs: number): void {
     this.nowMs += forMs;
   }

@@ -1,6 +1,6 @@
 /**
- * Sockets that a test holds both ends of. In: addresses that clients connect to. Out: links on which the test plays
- * the server. Must hold: nothing is reported within connect() or after close(), as the interface demands.
+ * A fake transport. Each connection attempt creates a link on which the test acts as the server. As the Transport
+ * interface requires, no event is emitted during connect() or after close().
  */
 
 import type { Connection, ConnectionEvents, ServerAddress, Transport } from '../../../src/core/client/transport.ts';
@@ -16,15 +16,15 @@ export interface FakeRequest {
   readonly reader: JuteReader;
 }
 
-/** One connection as its server sees it. */
+/** One connection, seen from the server side. */
 export class FakeLink implements Connection {
   readonly address: ServerAddress;
   readonly #events: ConnectionEvents;
   readonly #decoder = new FrameDecoder();
-  /** Payloads in the order in which they came. */
+  /** The received payloads, in order of arrival. */
   readonly received: Uint8Array[] = [];
   writes = 0;
-  /** Told of each payload. */
+  /** Called for each received payload. */
   onPayload: ((payload: Uint8Array) => void) | null = null;
   state: 'opening' | 'open' | 'closedByClient' | 'closedByServer' = 'opening';
 
@@ -57,14 +57,14 @@ export class FakeLink implements Connection {
     this.#events.onOpen();
   }
 
-  /** The server's end goes away. */
+  /** Closes the connection from the server side. */
   drop(reason: string | null = null): void {
     if (!this.live) return;
     this.state = 'closedByServer';
     this.#events.onClose(reason);
   }
 
-  /** Bytes as they are. */
+  /** Sends raw bytes, without framing. */
   send(bytes: Uint8Array): void {
     if (this.state === 'open') this.#events.onData(bytes);
   }
@@ -73,7 +73,7 @@ export class FakeLink implements Connection {
     this.send(encodeFrame(...parts));
   }
 
-  /** The handshake that the client sent. */
+  /** Decodes the handshake that the client sent. */
   greeting(): ConnectRequest {
     return decode(ConnectRequest, this.received[0]!);
   }
@@ -101,7 +101,7 @@ export class FakeLink implements Connection {
     );
   }
 
-  /** What came behind the handshake. */
+  /** Returns the requests that were received after the handshake. */
   requests(): FakeRequest[] {
     return this.received.slice(1).map((payload) => {
       const reader = new JuteReader(payload);
@@ -112,7 +112,7 @@ export class FakeLink implements Connection {
 
 export class FakeNet implements Transport {
   readonly links: FakeLink[] = [];
-  /** Told of each attempt to connect. */
+  /** Called for each connection attempt. */
   onConnect: ((link: FakeLink) => void) | null = null;
 
   connect(address: ServerAddress, events: ConnectionEvents): Connection {

@@ -1,10 +1,10 @@
-/** Servers that no longer have a session, and do not say so by themselves. */
+/** Tests the client against servers that have lost its session but do not report it as expired. */
 
 import { expect, test } from 'vitest';
 import { openWorld, type World } from './client-world.ts';
 import { settle } from './fake-clock.ts';
 
-/** A session of 9 s that has seen zxid 50, and has just lost its connection. */
+/** Creates a client with a 9 s session that has seen zxid 50 and has just lost its connection. */
 async function cutOff(): Promise<World> {
   const world = openWorld();
   const link = await world.accept();
@@ -15,7 +15,11 @@ async function cutOff(): Promise<World> {
   return world;
 }
 
-/** Servers hang up on each handshake until one comes without a zxid. @returns how long that took, ms */
+/**
+ * Drops each handshake until the client sends a probe, which is a handshake with zxid 0.
+ *
+ * @returns The elapsed time in milliseconds.
+ */
 async function hangUpUntilAsked({ clock, net }: World): Promise<number> {
   for (let passedMs = 0; passedMs < 60_000; passedMs += 100) {
     await clock.advance(100);
@@ -27,14 +31,14 @@ async function hangUpUntilAsked({ clock, net }: World): Promise<number> {
   throw new Error('never asked');
 }
 
-test('another session in its place is the end of this one', async () => {
+test('the session expires when the server replies with a different session id', async () => {
   const { zk, clock, accept } = await cutOff();
   await clock.advance(0);
   await accept({ sessionId: 0x2_0002n });
   expect(zk).toMatchObject({ state: 'expired', sessionId: 0x1_0001n });
 });
 
-test('servers that have lost their data are asked for the session without the zxid, after twice its timeout', async () => {
+test('the client probes for its session with zxid 0 after servers have dropped it for twice the session timeout', async () => {
   const world = await cutOff();
   expect(await hangUpUntilAsked(world)).toBeGreaterThanOrEqual(18_000);
   const [refused, asked] = world.net.links.slice(-2);
@@ -43,7 +47,7 @@ test('servers that have lost their data are asked for the session without the zx
   expect(world.zk.state).toBe('expired');
 });
 
-test('a server that still has it is not used on that connection, and not asked again before the session could expire', async () => {
+test('the client closes a successful probe, and does not probe again before the session could expire', async () => {
   const world = await cutOff();
   const { zk, net, clock } = world;
   await hangUpUntilAsked(world);
@@ -53,7 +57,7 @@ test('a server that still has it is not used on that connection, and not asked a
   expect([zk.state, asked.state, asked.requests()]).toEqual(['connecting', 'closedByClient', []]);
   expect(await hangUpUntilAsked(world)).toBeGreaterThanOrEqual(18_000);
 
-  // Without a quorum servers hang up on the question, too; the session goes on when they are back.
+  // Servers without a quorum also drop the probe. The session resumes when they recover.
   net.last.drop();
   while (net.last.state !== 'opening') await clock.advance(100);
   expect((await world.accept()).greeting().lastZxidSeen).toBe(50n);

@@ -1,4 +1,4 @@
-/** The client against the stand-ins for ClickHouse Keeper, over real sockets. */
+/** Tests the client against fake ClickHouse Keeper servers over real sockets. */
 
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { ClientOptions, WatchedEvent, ZooKeeper } from '../../../src/core/client/api.ts';
@@ -25,8 +25,8 @@ function connect(connectString: string, options: Partial<ClientOptions> = {}): Z
 
 const toAcl = (...entries: string[]): Acl[] => entries.map((entry) => parseAcl(entry)!);
 
-describe.each(['old', 'new'] as const)('on the %s Keeper', (release) => {
-  test('create returns the stat, under a chroot and without four-letter commands', async () => {
+describe.each(['old', 'new'] as const)('the client on the %s Keeper release', (release) => {
+  test('returns the stat from create, under a chroot and without four-letter commands', async () => {
     await using keeper = await startKeeper(release, { commands: [] });
     await connect(keeper.connectString).create('/app', null);
     const client = connect(`${keeper.connectString}/app`);
@@ -42,7 +42,7 @@ describe.each(['old', 'new'] as const)('on the %s Keeper', (release) => {
     expect(keeper.unknownOperations).toEqual([]);
   });
 
-  test('an operation that it lacks is rejected with the reason, and the session continues', async () => {
+  test('rejects an unsupported operation with the reason, and keeps the session', async () => {
     await using keeper = await startKeeper(release);
     const client = connect(keeper.connectString);
     const attempts = [
@@ -64,7 +64,7 @@ describe.each(['old', 'new'] as const)('on the %s Keeper', (release) => {
     expect(keeper.unknownOperations).toEqual([]);
   });
 
-  test('multiRead reports a missing znode and reads the parts after it', async () => {
+  test('reports a missing znode in multiRead and still reads the later operations', async () => {
     await using keeper = await startKeeper(release);
     const read = (type: 4 | 8, path: string) => ({ type, request: { path, watch: false } });
     const { results } = await connect(keeper.connectString).multiRead([
@@ -76,7 +76,7 @@ describe.each(['old', 'new'] as const)('on the %s Keeper', (release) => {
     expect(results).toEqual([missing, missing, { type: 8, children: ['keeper'] }]);
   });
 
-  test('an open znode has the open ACL, and an ACL that would lose entries is not sent', async () => {
+  test('reports the open ACL for an unrestricted znode, and rejects an ACL that would lose entries', async () => {
     await using keeper = await startKeeper(release);
     const client = connect(keeper.connectString);
     await client.create('/a', null);
@@ -94,7 +94,7 @@ describe.each(['old', 'new'] as const)('on the %s Keeper', (release) => {
     expect((await client.getACL('/a')).acl).toEqual(readOnly);
   });
 
-  test('a removed watch stays silent, and a persistent one needs the feature flag', async () => {
+  test('does not fire a removed watch, and adds a persistent watch only with the feature flag', async () => {
     await using keeper = await startKeeper(release);
     const client = connect(keeper.connectString);
     const events: EventType[] = [];
@@ -109,7 +109,7 @@ describe.each(['old', 'new'] as const)('on the %s Keeper', (release) => {
   });
 });
 
-test('a Keeper without a leader gives no session until it has one', async () => {
+test('the client gets no session from Keeper until a leader is elected', async () => {
   await using keeper = await startKeeper('new', { servers: 3 });
   await Promise.all(keeper.members.slice(1).map((member) => member.stop()));
   const client = connect(keeper.members[0]!.connectString);
@@ -121,7 +121,7 @@ test('a Keeper without a leader gives no session until it has one', async () => 
   expect(client.sessionId).toBe(1n);
 });
 
-test('a SASL login is not sent to Keeper', async () => {
+test('the client does not send a SASL login to Keeper', async () => {
   await using keeper = await startKeeper('new');
   const begin = vi.fn();
   const client = connect(keeper.connectString, { sasl: { mechanism: 'DIGEST-MD5', user: 'alice', begin } });

@@ -1,6 +1,7 @@
 /**
- * A deliberately simple ensemble for simulations: nodes with versions, sessions, one-shot data watches. It acts on a
- * request when the test lets it, and its bytes reach the client when the test lets them: both can be cut off before.
+ * A deliberately simple ensemble for simulations, with versioned znodes, sessions and one-shot data watches. The test
+ * controls when requests are processed and when reply bytes are delivered, so it can break the connection before
+ * either.
  */
 
 import { encodeFrame, part, type FramePart } from '../../../src/core/wire/framing.ts';
@@ -22,9 +23,9 @@ interface Node {
 
 class ServerLink {
   readonly link: FakeLink;
-  /** Requests that came and were not looked at yet. */
+  /** Requests that were received but not yet processed. */
   readonly inbox: Uint8Array[] = [];
-  /** Bytes that are on their way to the client. */
+  /** Bytes that are not yet delivered to the client. */
   outbox: Uint8Array = new Uint8Array(0);
   greeted = false;
   sessionId = 0n;
@@ -42,9 +43,9 @@ class ServerLink {
 export class ModelServer {
   readonly nodes = new Map<string, Node>();
   readonly sessions = new Set<bigint>();
-  /** How often each write was carried out, by its data. */
+  /** The number of times that each write was applied, keyed by its data. */
   readonly applied = new Map<string, number>();
-  /** New connections are let in. */
+  /** Whether new connections are accepted. */
   serving = true;
   readonly timeoutMs: number;
   zxid = 1n;
@@ -65,12 +66,12 @@ export class ModelServer {
     return this.#links;
   }
 
-  /** Another client's write. */
+  /** Simulates a write by another client. */
   touch(path: string): void {
     this.#write(path, new Uint8Array([1]));
   }
 
-  /** Connections open or are refused, and up to `count` requests are acted on. */
+  /** Accepts or refuses pending connections, and processes up to `count` requests per connection. */
   work(count: number): void {
     for (const server of this.#live) {
       if (server.link.state === 'opening') {
@@ -81,7 +82,7 @@ export class ModelServer {
     }
   }
 
-  /** Up to `count` bytes reach the client. */
+  /** Delivers up to `count` bytes to the client on each connection. */
   deliver(count: number): void {
     for (const server of this.#live) {
       const now = server.outbox.slice(0, count);
@@ -90,14 +91,14 @@ export class ModelServer {
     }
   }
 
-  /** Whether nothing is on its way, in either direction. */
+  /** Whether no data is in flight in either direction. */
   get idle(): boolean {
     return this.#live.every(
       ({ inbox, outbox, link }) => inbox.length === 0 && outbox.length === 0 && link.state === 'open',
     );
   }
 
-  /** Connections break; what was on its way is gone. */
+  /** Breaks all connections. Data in flight is lost. */
   cut(): void {
     for (const { link } of this.#live) link.drop('reset');
   }

@@ -1,4 +1,4 @@
-/** The client's small parts, each by itself. */
+/** Tests the client's small components in isolation. */
 
 import { describe, expect, test } from 'vitest';
 import { InvariantError } from '../../../src/core/base/invariant.ts';
@@ -17,10 +17,10 @@ import { UsageError, WireError } from '../../../src/core/model/errors.ts';
 import { EventType, WatcherType } from '../../../src/core/model/watch.ts';
 import { nullableUstring } from '../../../src/core/wire/jute/codec.ts';
 
-describe('the host list', () => {
+describe('HostProvider', () => {
   const servers = ['a', 'b', 'c'].map((host) => ({ host, port: 1 }));
 
-  test('tries each in turn, waits about a second after a round, longer each time, and never above six', () => {
+  test('tries each server in turn, and backs off after each round from about one second to at most six', () => {
     const hosts = new HostList(servers, seededRandom(1), true);
     const attempts = Array.from({ length: 61 }, () => hosts.next());
     expect(attempts.map(({ address }) => address.host).join('')).toBe('abc'.repeat(20) + 'a');
@@ -33,14 +33,14 @@ describe('the host list', () => {
     expect(new Set(waits).size).toBeGreaterThan(10);
   });
 
-  test('after a connection that held, the next server comes at once', () => {
+  test('returns the next server without delay after a stable connection', () => {
     const hosts = new HostList(servers, seededRandom(1), true);
     for (let i = 0; i < 3; i++) hosts.next();
     hosts.held();
     expect(hosts.next()).toEqual({ address: servers[0], delayMs: 0 });
   });
 
-  test('the order is chance unless it is kept; a chosen one is taken out of turn', () => {
+  test('shuffles the servers unless told to keep the order, and continues after a selected server', () => {
     const firsts = new Set(
       Array.from({ length: 50 }, (_, seed) => new HostList(servers, seededRandom(seed), false).next().address.host),
     );
@@ -51,7 +51,7 @@ describe('the host list', () => {
   });
 
   const named = (hosts: string) => [...hosts].map((host) => ({ host, port: 1 }));
-  test('a server is left only when it is none of the new ones, however these are written', () => {
+  test('requests a reconnect only if the current server is not in the new list, ignoring case', () => {
     const hosts = new HostList(named('abc'), seededRandom(1), false);
     expect([hosts.update(named('ACDEF'), named('a')[0]!), hosts.update(named('cd'), named('a')[0]!)]).toEqual([
       false,
@@ -59,7 +59,7 @@ describe('the host list', () => {
     ]);
   });
 
-  test('one that leaves tries every server before it waits', () => {
+  test('tries every new server before it backs off when the current server was removed', () => {
     const hosts = new HostList(named('abc'), seededRandom(1), false);
     expect(hosts.update(named('bcde'), named('a')[0]!)).toBe(true);
     const attempts = Array.from({ length: 5 }, () => hosts.next());
@@ -74,23 +74,23 @@ describe('the host list', () => {
   });
 });
 
-describe('the chroot', () => {
+describe('chroot', () => {
   test.each([
     ['', '/a', '/a'],
     ['', '/', '/'],
     ['/r', '/', '/r'],
     ['/r', '/a', '/r/a'],
-  ])('%j + %s', (chroot, path, server) => {
+  ])('adds and removes the chroot %j for the path %s', (chroot, path, server) => {
     expect(withChroot(chroot, path)).toBe(server);
     expect(withoutChroot(chroot, server)).toBe(path);
   });
 
-  test('what lies outside stays as it is', () => {
+  test('leaves a path outside the chroot unchanged', () => {
     expect(withoutChroot('/r', '/rx/a')).toBe('/rx/a');
     expect(withoutChroot('/r', '/zookeeper/config')).toBe('/zookeeper/config');
   });
 
-  test('parts and results of a multi', () => {
+  test('applies to the operations and results of a multi', () => {
     const ops = [{ type: 2, request: { path: '/a', version: 0 } }] as const;
     expect(opsWithChroot('/r', ops)).toEqual([{ type: 2, request: { path: '/r/a', version: 0 } }]);
     expect(opsWithChroot('', ops)).toBe(ops);
@@ -101,7 +101,7 @@ describe('the chroot', () => {
   });
 });
 
-test('the phases: nothing leads out of the end, and no move is made up', () => {
+test('session phases allow no transition out of a terminal phase, and reject undefined transitions', () => {
   const phases: Phase[] = [
     'resting',
     'opening',
@@ -119,7 +119,7 @@ test('the phases: nothing leads out of the end, and no move is made up', () => {
   expect(() => checkMove('greeting', 'connected')).not.toThrow();
 });
 
-test('a long queue is first in, first out, and forgets what went', () => {
+test('FifoQueue keeps its order and length over many pushes and shifts', () => {
   const fifo = new Fifo<number>();
   let next = 0;
   let out = 0;
@@ -134,7 +134,7 @@ test('a long queue is first in, first out, and forgets what went', () => {
   expect([fifo.shift(), fifo.peek(), fifo.length]).toEqual([undefined, undefined, 0]);
 });
 
-describe('pending calls', () => {
+describe('PendingCalls', () => {
   const call = (log: string[] = [], name = ''): Call =>
     new Call(
       {
@@ -148,7 +148,7 @@ describe('pending calls', () => {
       { resolve: () => log.push(`${name} done`), reject: (error) => log.push(`${name} ${error.code}`) },
     );
 
-  test('the xid counts from 1, stands in the frame, and begins again after 2^31 - 1', () => {
+  test('writes the xid into the frame and wraps to 1 after 2^31 - 1', () => {
     const pending = new PendingCalls({ inFlightMax: 9, queuedMax: 9 }, 0x7fff_fffe);
     for (let i = 0; i < 2; i++) pending.add(call());
     const frames = [pending.takeNext()!, pending.takeNext()!].map(({ frame }) => Buffer.from(frame).readInt32BE(4));
@@ -156,7 +156,7 @@ describe('pending calls', () => {
     expect(pending.takeNext()).toBeNull();
   });
 
-  test('replies in turn; any other drops the connection', () => {
+  test('accepts replies in order and throws WireError for any other xid', () => {
     const pending = new PendingCalls({ inFlightMax: 9, queuedMax: 9 });
     pending.add(call());
     pending.add(call());
@@ -168,7 +168,7 @@ describe('pending calls', () => {
     expect(() => pending.answered(3)).toThrow('a reply with xid 3 where none is due');
   });
 
-  test('both queues are bounded; cancelled calls make room at once and are swept', () => {
+  test('bounds both queues, and frees the slots of cancelled calls immediately', () => {
     const pending = new PendingCalls({ inFlightMax: 2, queuedMax: 1_000 });
     const calls = Array.from({ length: 1_000 }, () => call());
     for (const each of calls) pending.add(each);
@@ -189,7 +189,7 @@ describe('pending calls', () => {
     expect([pending.inFlight, pending.queued]).toEqual([0, 0]);
   });
 
-  test('no call is given out twice, or settled twice', () => {
+  test('never hands out or settles a call twice', () => {
     const log: string[] = [];
     const pending = new PendingCalls({ inFlightMax: 9, queuedMax: 9 });
     const one = call(log, 'one');
@@ -202,7 +202,7 @@ describe('pending calls', () => {
   });
 });
 
-test('a request is refused when the frame would be longer than the server takes, and the next one is none the worse', () => {
+test('encodeRequestFrame rejects a frame above the server\'s limit without affecting the next frame', () => {
   const room = 100 - 8 - 4;
   expect(requestFrame(2, nullableUstring, 'x'.repeat(room), 100)).toHaveLength(104);
   expect(() => requestFrame(2, nullableUstring, 'x'.repeat(room + 1), 100)).toThrow(
@@ -211,9 +211,9 @@ test('a request is refused when the frame would be longer than the server takes,
   expect(Buffer.from(requestFrame(11, null, null, 100)).toString('hex')).toBe('00000008000000000000000b');
 });
 
-describe('the watch registry', () => {
+describe('ZkWatchManager', () => {
   const KINDS = ['data', 'exist', 'child', 'persistent', 'recursive'] as const;
-  /** A registry with one watcher of each kind on a path, and what each was called. */
+  /** Creates a registry with one watcher of each kind on `path`. `fire` returns the kinds that an event triggers. */
   const filled = (path: string) => {
     const watches = new ZkWatchManager();
     const names = new Map(KINDS.map((kind) => [() => undefined, kind] as const));
@@ -244,7 +244,7 @@ describe('the watch registry', () => {
     ],
     [EventType.NodeChildrenChanged, ['child', 'persistent'], ['persistent'], []],
     [99, [], [], []],
-  ])('event %i: whom it concerns, whom the second time, and whom below', (type, first, second, below) => {
+  ])('event type %i triggers the right watchers the first time, the second time and for a descendant', (type, first, second, below) => {
     const { fire } = filled('/a');
     expect(fire(type, '/ab')).toEqual([]);
     expect(fire(type, '/a/b')).toEqual(below);
@@ -252,12 +252,12 @@ describe('the watch registry', () => {
     expect(fire(type, '/a')).toEqual(second);
   });
 
-  test('the root watches everything recursively', () => {
+  test('triggers a recursive watch on the root for every path', () => {
     const { fire } = filled('/');
     expect(fire(EventType.NodeCreated, '/x/y')).toEqual(['recursive']);
   });
 
-  test('one function counts once for a table and a path, and hears an event once', () => {
+  test('registers a function once per kind and path, and calls it once per event', () => {
     const watches = new ZkWatchManager();
     const watcher = (): void => undefined;
     for (const kind of ['data', 'data', 'child', 'recursive'] as const) watches.add(kind, '/a', watcher);
@@ -268,7 +268,7 @@ describe('the watch registry', () => {
     expect(watches.size).toBe(0);
   });
 
-  test('removal by type and watcher', () => {
+  test('removes watches by type and watcher', () => {
     const watches = new ZkWatchManager();
     const one = () => undefined;
     const two = () => undefined;
@@ -285,7 +285,7 @@ describe('the watch registry', () => {
     expect(watches.size).toBe(0);
   });
 
-  test('registered again in requests below the limit, each path once, with setWatches2 only where it is needed', () => {
+  test('re-registers each path once, in requests below the size limit, using setWatches2 only for persistent watches', () => {
     const watches = new ZkWatchManager();
     const watcher = (): void => undefined;
     for (let i = 0; i < 500; i++) watches.add('data', `/d${i}`, watcher);

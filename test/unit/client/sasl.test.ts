@@ -1,4 +1,4 @@
-/** Logging in on each connection, before anything else is said; that real servers take it is in test/interop/server-sasl.test.ts. */
+/** Tests that the client logs in with SASL first on each connection. The interop tests cover logins to real servers. */
 
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../src/core/base/random.ts';
@@ -17,7 +17,7 @@ const AUTH = 100;
 const tools = { random: seededRandom(3), digests: nodeDigests };
 const sasl = digestMd5Login({ ...tools, user: 'bob', password: 'secret' });
 
-/** Answers the login's next request as a server with this password does. */
+/** Replies to the latest SASL request with the next step of the server's `exchange`. */
 async function answer(link: FakeLink, exchange: DigestMd5Exchange): Promise<void> {
   const request = link.requests().at(-1)!;
   expect(request.type).toBe(SASL);
@@ -30,7 +30,7 @@ async function answer(link: FakeLink, exchange: DigestMd5Exchange): Promise<void
 const server = (password: string): DigestMd5Exchange =>
   new DigestMd5Exchange({ ...tools, users: new Map([['bob', password]]) });
 
-describe('a mechanism that takes its time', () => {
+describe('an asynchronous SASL mechanism', () => {
   const NO_KDC: SaslStep = { kind: 'refused', reason: 'no KDC', retry: 'later' };
 
   function slowWorld() {
@@ -51,7 +51,7 @@ describe('a mechanism that takes its time', () => {
     return { ...openWorld({ sasl: slow }), finds };
   }
 
-  test('is not heard once its connection has gone; a new session does not wait for better times', async () => {
+  test('is ignored after its connection is lost, and a transient failure is fatal for a new session', async () => {
     const { zk, accept, clock, finds } = slowWorld();
     (await accept()).drop('reset');
     await clock.advance(1_500);
@@ -62,7 +62,7 @@ describe('a mechanism that takes its time', () => {
     expect(zk.state).toBe('authFailed');
   });
 
-  test('is tried again where the session has stood', async () => {
+  test('is retried after a transient failure if the session was already established', async () => {
     const { zk, accept, clock, finds } = slowWorld();
     const link = await accept();
     await finds(0, { kind: 'done' });
@@ -79,8 +79,8 @@ describe('a mechanism that takes its time', () => {
   });
 });
 
-describe('a login by SASL', () => {
-  test('comes before credentials and requests, on each connection', async () => {
+describe('a SASL login', () => {
+  test('is sent before credentials and requests on each connection', async () => {
     const { clock, net, zk, accept, changes } = openWorld({
       sasl,
       auth: [{ scheme: 'digest', auth: new Uint8Array([1]) }],
@@ -110,7 +110,7 @@ describe('a login by SASL', () => {
     expect(net.links).toHaveLength(2);
   });
 
-  test('that is refused ends the client, and says who was refused', async () => {
+  test('ends the client with an error that names the user when it is rejected', async () => {
     const { zk, accept } = openWorld({ sasl });
     const ready = zk.ready().catch((error: unknown) => error);
     const link = await accept();
@@ -124,7 +124,7 @@ describe('a login by SASL', () => {
     expect((error as Error).message).not.toContain('secret');
   });
 
-  test('has a time limit, after which the next server is tried', async () => {
+  test('times out, and the client tries the next server', async () => {
     const { clock, net, accept, changes } = openWorld({ sasl, connectTimeoutMs: 500 });
     await accept();
     await clock.advance(500);
@@ -132,7 +132,7 @@ describe('a login by SASL', () => {
     expect(changes.at(-1)?.reason).toBe('no answer to the login within 500 ms');
   });
 
-  test('at a server that cannot says so, also where FIPS mode is the reason', async () => {
+  test('fails with a hint about FIPS mode when the server does not support it', async () => {
     const { zk, accept } = openWorld({ sasl });
     const link = await accept();
     link.reply(1, 0n, 0, part(SaslToken, { token: null }));

@@ -1,4 +1,4 @@
-/** When requests are written, and that those which share memory arrive whole. */
+/** Tests when requests are written, and that frames which share a buffer stay intact. */
 
 import { describe, expect, test } from 'vitest';
 import { joinBytes } from '../../../src/core/base/bytes.ts';
@@ -10,7 +10,7 @@ import { Op } from '../../../src/core/wire/operations.ts';
 import { openWorld } from './client-world.ts';
 import { settle } from './fake-clock.ts';
 
-/** A session with so many requests under way, and one more asked for in a later turn. */
+/** Creates a session with `inFlight` requests in flight, and issues one more request in a later tick. */
 async function oneBehind(inFlight: number) {
   const world = openWorld();
   const link = await world.accept();
@@ -23,31 +23,31 @@ async function oneBehind(inFlight: number) {
   return { ...world, link, ask };
 }
 
-test('a request behind a few goes at once', async () => {
+test('a request is sent immediately when few are in flight', async () => {
   expect((await oneBehind(BUSY_FROM - 1)).link.requests()).toHaveLength(BUSY_FROM);
 });
 
-describe('a request behind many is held', () => {
-  test('for a moment at most', async () => {
+describe('a request issued while many are in flight', () => {
+  test('is delayed by at most the hold time', async () => {
     const { link, clock } = await oneBehind(30);
     expect(link.requests()).toHaveLength(30);
     await clock.advance(HOLD_MS);
     expect(link.requests()).toHaveLength(31);
   });
 
-  test('until it has company', async () => {
+  test('is sent when enough further requests are queued', async () => {
     const { link, ask } = await oneBehind(30);
     await ask(9);
     expect(link.requests()).toHaveLength(40);
   });
 
-  test('until the server has little left to do', async () => {
+  test('is sent when few requests remain in flight', async () => {
     const { link } = await oneBehind(BUSY_FROM);
     link.reply(1, 1n, 0);
     expect(link.requests()).toHaveLength(BUSY_FROM + 1);
   });
 
-  test('and is overtaken neither by credentials nor by the end of the session', async () => {
+  test('is not overtaken by an auth packet or by closeSession', async () => {
     const { link, zk, ask } = await oneBehind(30);
     void zk.addAuth('digest', Uint8Array.of(1));
     await ask(1);
@@ -60,14 +60,14 @@ describe('a request behind many is held', () => {
     ).toEqual([Op.delete, Op.auth, Op.delete, Op.closeSession]);
   });
 
-  test('and leaves no timer when the client ends', async () => {
+  test('leaves no timer behind when the client is abandoned', async () => {
     const { zk, clock } = await oneBehind(30);
     zk.abandon();
     expect(clock.timers).toBe(0);
   });
 });
 
-test('frames of any length stay as they are while later ones are made or refused', () => {
+test('frames of any length stay intact while later frames are built or rejected', () => {
   const values = Array.from({ length: 200 }, (_, n) => new Uint8Array(n % 50 === 49 ? 40_000 : n * 7).fill(n));
   const frames = values.map((value, n) => {
     if (n % 9 === 0) expect(() => requestFrame(1, buffer, value, 4)).toThrow('jute.maxbuffer');

@@ -1,4 +1,4 @@
-/** The session in a held world: every time limit, every way to lose and to end, and what the server is sent. */
+/** Tests the session with a fake clock and network: timeouts, connection loss, termination and the packets sent. */
 
 import { describe, expect, test } from 'vitest';
 import {
@@ -41,7 +41,7 @@ const caught = (promise: Promise<unknown>): Promise<unknown> =>
   );
 
 describe('connecting', () => {
-  test('the handshake asks for a new session; the answer is the session', async () => {
+  test('requests a new session in the handshake and adopts the one in the reply', async () => {
     const { net, zk, accept, changes } = openWorld({ canBeReadOnly: true });
     expect(zk).toMatchObject({ state: 'connecting', sessionId: 0n, sessionTimeoutMs: 0 });
     const ready = zk.ready();
@@ -68,13 +68,13 @@ describe('connecting', () => {
     expect(net.links).toHaveLength(1);
   });
 
-  test('a server without the read-only byte (3.3) will do', async () => {
+  test('accepts a reply without the read-only byte, as ZooKeeper 3.3 sends it', async () => {
     const { zk, accept } = openWorld();
     await accept({ readOnly: null });
     expect(zk.state).toBe('connected');
   });
 
-  test('nothing but the handshake is sent before its answer', async () => {
+  test('sends nothing but the handshake until the server replies', async () => {
     const { net, zk } = openWorld({ auth: [{ scheme: 'digest', auth: new Uint8Array([1]) }] });
     void caught(zk.getData('/a'));
     net.last.open();
@@ -82,7 +82,7 @@ describe('connecting', () => {
     expect(net.last.received).toHaveLength(1);
   });
 
-  test('hosts in turn, each with its time for the socket and again for the handshake, then a wait of about a second', async () => {
+  test('tries each host with separate connect and handshake timeouts, then backs off for about a second', async () => {
     const { clock, net, changes } = openWorld({ connectTimeoutMs: 500 });
     await clock.advance(499);
     expect(net.links).toHaveLength(1);
@@ -105,7 +105,7 @@ describe('connecting', () => {
     ]);
   });
 
-  test('attempts get the session timeout divided by the servers when nothing is said', async () => {
+  test('defaults the connect timeout to the session timeout divided by the number of servers', async () => {
     const { clock, net } = openWorld();
     await clock.advance(4_499);
     expect(net.links).toHaveLength(1);
@@ -113,7 +113,7 @@ describe('connecting', () => {
     expect(net.links).toHaveLength(2);
   });
 
-  test('each reason for failing is told once in an outage, and again in the next', async () => {
+  test('reports each failure reason once per outage', async () => {
     const world = openWorld({ connectTimeoutMs: 60_000 });
     for (let i = 0; i < 8; i++) {
       world.net.last.drop('refused');
@@ -131,7 +131,7 @@ describe('connecting', () => {
     ]);
   });
 
-  test('a connection that goes down at once is not made again at once', async () => {
+  test('backs off before reconnecting when a connection drops immediately', async () => {
     const { clock, net, accept } = openWorld({ connectString: 'a:1' });
     for (let i = 0; i < 5; i++) {
       await accept();
@@ -142,14 +142,14 @@ describe('connecting', () => {
       expect(net.links).toHaveLength(i + 2);
     }
     await accept();
-    // Kept alive meanwhile: it held.
+    // The connection now stays up long enough to count as stable.
     await clock.advance(1_500);
     net.last.drop();
     await clock.advance(0);
     expect(net.links).toHaveLength(7);
   });
 
-  test('a mistake in the options is told at once', () => {
+  test('throws immediately for invalid options', () => {
     expect(() => openWorld({ connectString: '' })).toThrow(UsageError);
     expect(() => openWorld({ inFlightMax: 0 })).toThrow('inFlightMax is a whole number from 1');
     expect(() => openWorld({ sessionTimeoutMs: 1.5 })).toThrow('sessionTimeoutMs');
@@ -158,7 +158,7 @@ describe('connecting', () => {
 });
 
 describe('a connection', () => {
-  test('pings after a third of the timeout without sending, is given up after two thirds without hearing', async () => {
+  test('pings after a third of the timeout without sending, and closes after two thirds without receiving', async () => {
     const { clock, net, zk, accept, changes } = openWorld();
     const link = await accept({ timeoutMs: 9_000 });
     await clock.advance(2_999);
@@ -176,14 +176,14 @@ describe('a connection', () => {
     expect(net.links).toHaveLength(2);
   });
 
-  test('a ping goes out every ten seconds at the latest', async () => {
+  test('pings at least every ten seconds', async () => {
     const { clock, accept } = openWorld();
     const link = await accept({ timeoutMs: 90_000 });
     await clock.advance(10_000);
     expect(link.requests()).toMatchObject([{ xid: -2 }]);
   });
 
-  test('a reply that comes slowly keeps the connection: any byte counts', async () => {
+  test('stays open while a slow reply arrives, because any byte counts as activity', async () => {
     const { clock, zk, accept } = openWorld();
     const link = await accept();
     const read = zk.getData('/a');
@@ -223,7 +223,7 @@ describe('a connection', () => {
     expect(zk.state).toBe('connected');
   });
 
-  test('after the process stood still, what came meanwhile is heard before the connection is judged', async () => {
+  test('reads pending data after a process pause before it checks the read timeout', async () => {
     const { clock, zk, accept } = openWorld({ connectTimeoutMs: 20_000 });
     const link = await accept();
     clock.freeze(60_000);
@@ -234,13 +234,13 @@ describe('a connection', () => {
     expect(zk.state).toBe('connected');
     clock.freeze(60_000);
     await clock.advance(100);
-    // Lost, but a server is asked before the session is given up.
+    // The connection is lost, but only a server can declare the session expired.
     expect(zk.state).toBe('connecting');
     await accept();
     expect(zk.state).toBe('connected');
   });
 
-  test('the session is taken up again on the next server, from where it was', async () => {
+  test('resumes the session on the next server with the last zxid', async () => {
     const { clock, zk, net, accept, changes } = openWorld();
     const link = await accept();
     const read = zk.getData('/a');
@@ -254,7 +254,7 @@ describe('a connection', () => {
     await clock.advance(0);
     expect(net.last.address).toEqual({ host: 'b', port: 2 });
     net.last.open();
-    // Neither pings nor events move the last zxid.
+    // Neither pings nor watch events advance the last zxid.
     expect(net.last.greeting()).toMatchObject({
       lastZxidSeen: 77n,
       sessionId: 0x1_0001n,
@@ -269,7 +269,7 @@ describe('a connection', () => {
     expect(zk.lastZxid).toBe(77n);
   });
 
-  test('requests of a lost connection are rejected, each saying whether it was sent; later ones wait', async () => {
+  test('rejects its requests when lost, reporting whether each was sent, and queues later requests', async () => {
     const { clock, zk, net, accept } = openWorld({ inFlightMax: 2 });
     const link = await accept();
     const calls = ['/1', '/2', '/3'].map((path) => caught(zk.getData(path)));
@@ -320,7 +320,7 @@ describe('a connection', () => {
       ConnectionLostError,
       /credentials/,
     ],
-  ])('%s drops the connection', async (_name, misbehave, type, message) => {
+  ])('is dropped after %s', async (_name, misbehave, type, message) => {
     const { zk, net, accept } = openWorld();
     const link = await accept();
     const read = caught(zk.getData('/a'));
@@ -334,7 +334,7 @@ describe('a connection', () => {
     expect(net.links.length).toBeGreaterThan(0);
   });
 
-  test('frames behind the one that ended the connection are not read', async () => {
+  test('ignores frames after the one that caused it to close', async () => {
     const { zk, accept } = openWorld();
     const link = await accept();
     const seen: unknown[] = [];
@@ -345,7 +345,7 @@ describe('a connection', () => {
     expect(seen).toEqual([]);
   });
 
-  test('many requests go out in few writes, never more in flight than allowed', async () => {
+  test('batches requests into few writes and respects the in-flight limit', async () => {
     const { zk, accept } = openWorld({ inFlightMax: 50 });
     const link = await accept();
     const before = link.writes;
@@ -362,8 +362,8 @@ describe('a connection', () => {
   });
 });
 
-describe('watches and credentials on a new connection', () => {
-  test('credentials first, then watches with the chroot and the last zxid, then what waits', async () => {
+describe('watches and credentials after a reconnect', () => {
+  test('sends credentials, then watches with the chroot and the last zxid, then queued requests', async () => {
     const { clock, zk, accept } = openWorld({
       connectString: 'a:1/r',
       auth: [{ scheme: 'digest', auth: new Uint8Array([9]) }],
@@ -402,7 +402,7 @@ describe('watches and credentials on a new connection', () => {
     await waiting;
   });
 
-  test('setWatches2 when a persistent watch is there; a refusal is only logged', async () => {
+  test('uses setWatches2 for a persistent watch, and only logs a rejection', async () => {
     const { clock, zk, accept, logs } = openWorld();
     let link = await accept();
     const added = zk.addWatch('/p', AddWatchMode.PERSISTENT_RECURSIVE, () => undefined);
@@ -422,7 +422,7 @@ describe('watches and credentials on a new connection', () => {
     expect(zk.state).toBe('connected');
   });
 
-  test('a credential that was not confirmed waits for the next connection; a refused one ends the client', async () => {
+  test('resends an unconfirmed credential, and ends the client when one is rejected', async () => {
     const { clock, zk, accept, changes } = openWorld();
     let link = await accept();
     const added = zk.addAuth('digest', new Uint8Array([1]));
@@ -450,7 +450,7 @@ describe('watches and credentials on a new connection', () => {
     expect(clock.timers).toBe(0);
   });
 
-  test('a cancelled credential that was never sent is forgotten', async () => {
+  test('discards a credential that was cancelled before it was sent', async () => {
     const { zk, accept } = openWorld();
     const control = new AbortController();
     const added = caught(zk.addAuth('digest', new Uint8Array([1]), { signal: control.signal }));
@@ -461,8 +461,8 @@ describe('watches and credentials on a new connection', () => {
   });
 });
 
-describe('order', () => {
-  test('an event is told after the replies before it and before those behind it', async () => {
+describe('watch event delivery', () => {
+  test('delivers an event after earlier replies and before later replies', async () => {
     const { zk, accept } = openWorld();
     const link = await accept();
     const order: string[] = [];
@@ -478,7 +478,7 @@ describe('order', () => {
     expect(order).toEqual(['first', 'event', 'second']);
   });
 
-  test('a watcher that throws harms nobody', async () => {
+  test('calls the other watchers when one throws', async () => {
     const { zk, accept, logs } = openWorld();
     const link = await accept();
     const told: string[] = [];
@@ -501,7 +501,7 @@ describe('order', () => {
     expect(logs).toContain('error a listener threw');
   });
 
-  test('the zxid of an event is told where the server gives one', async () => {
+  test('includes the zxid of an event if the server sends one', async () => {
     const { zk, accept } = openWorld();
     const link = await accept();
     const zxids: (bigint | null)[] = [];
@@ -513,8 +513,8 @@ describe('order', () => {
   });
 });
 
-describe('the end', () => {
-  test('expired by the server', async () => {
+describe('session termination', () => {
+  test('expires the session when the server reports it as expired', async () => {
     const { clock, zk, net, accept, changes } = openWorld();
     const first = await accept();
     await clock.advance(1_000);
@@ -531,7 +531,7 @@ describe('the end', () => {
     expect(clock.timers).toBe(0);
   });
 
-  test('never by the clock, for without a quorum no session expires; what waits is given up after four thirds of the timeout', async () => {
+  test('never expires the session locally, but rejects queued requests after four thirds of the timeout', async () => {
     const { clock, zk, net, accept } = openWorld({ connectTimeoutMs: 100 });
     const link = await accept({ timeoutMs: 9_000, sessionId: 0x7n });
     await clock.advance(1_000);
@@ -556,7 +556,7 @@ describe('the end', () => {
     expect(zk.state).toBe('connected');
   });
 
-  test('a client that never had a session never expires', async () => {
+  test('never expires a client that has not had a session', async () => {
     const { clock, zk } = openWorld({ connectTimeoutMs: 1_000 });
     await clock.advance(3_600_000);
     expect(zk.state).toBe('connecting');
@@ -564,7 +564,7 @@ describe('the end', () => {
     expect(clock.timers).toBe(0);
   });
 
-  test('close: what was sent is answered, what waits is turned away, then the session is closed', async () => {
+  test('close waits for sent requests, rejects queued ones, then closes the session', async () => {
     const { clock, zk, accept, changes } = openWorld({ inFlightMax: 1 });
     const link = await accept();
     const sent = zk.getData('/sent');
@@ -587,7 +587,7 @@ describe('the end', () => {
     expect(clock.timers).toBe(0);
   });
 
-  test('close of a server that says nothing ends in five seconds; of one that goes, at once', async () => {
+  test('close finishes after five seconds if the server is silent, and immediately if it disconnects', async () => {
     const silent = openWorld();
     await silent.accept();
     const closing = silent.zk.close();
@@ -605,7 +605,7 @@ describe('the end', () => {
     expect(going.zk.state).toBe('closed');
   });
 
-  test('abandon: the server is told nothing', async () => {
+  test('abandon sends nothing to the server', async () => {
     const { clock, zk, accept } = openWorld();
     const link = await accept();
     const pending = caught(zk.getData('/a'));
@@ -620,7 +620,7 @@ describe('the end', () => {
 });
 
 describe('read-only servers', () => {
-  test('their session is borrowed: its id is shown to no other server, and a writable one is looked for', async () => {
+  test('the client searches for a read-write server, and does not reuse the read-only session id there', async () => {
     const { clock, zk, net, accept } = openWorld({ canBeReadOnly: true });
     await accept({ readOnly: true, sessionId: 0x99n });
     expect(zk.state).toBe('connectedReadOnly');
@@ -630,7 +630,7 @@ describe('read-only servers', () => {
     expect(new TextDecoder().decode(question.received[0] ?? new Uint8Array())).toBe('');
     await clock.advance(3_000);
     expect(question.state).toBe('closedByClient');
-    // The second question comes later, and goes to the next server.
+    // The second `isro` probe is sent after a delay, to the next server.
     await clock.advance(200);
     expect(net.links).toHaveLength(3);
     net.last.open();
@@ -650,7 +650,7 @@ describe('read-only servers', () => {
   });
 });
 
-test('two clients of one process keep apart', async () => {
+test('two clients in one process do not share state', async () => {
   const clock = new FakeClock();
   const nets = [new FakeNet(), new FakeNet()];
   const clients = nets.map((transport) =>
@@ -668,10 +668,10 @@ test('two clients of one process keep apart', async () => {
   for (const client of clients) client.abandon();
 });
 
-describe('other servers', () => {
+describe('updateServerList', () => {
   const servers = (hosts: string) => [...hosts].map((host) => ({ host, port: 1 }));
 
-  test('a server that is not among them is left when everything was answered, and the session goes on', async () => {
+  test('leaves a removed server after all replies have arrived, and keeps the session', async () => {
     const { clock, net, zk, accept, changes } = openWorld({ connectString: 'a:1,b:1' });
     const link = await accept({ sessionId: 5n });
     const read = zk.getData('/x');
@@ -690,7 +690,7 @@ describe('other servers', () => {
     expect(net.links).toHaveLength(2);
   });
 
-  test('while there is no connection the next attempt is to one of them', async () => {
+  test('directs the next attempt to a new server while disconnected', async () => {
     const { clock, net, zk } = openWorld({ connectString: 'a:1,b:1' });
     net.last.drop('refused');
     await clock.advance(0);

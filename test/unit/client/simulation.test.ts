@@ -1,11 +1,12 @@
 /**
- * Random lives of a session against a tiny model of an ensemble: requests, cancellations, changes by
- * others, cuts in the middle of frames, refused connections, expiry, standing still. In every one of them:
- * each request is settled once; none is carried out twice; what says that it was not sent was not; answers come in
- * the order of asking; no more are in flight than allowed; a watch fires at most once, not without a change, before
- * any read that shows the change, and in the end without fail.
+ * Runs random session histories against a small model ensemble, with requests, cancellations, writes by other clients,
+ * disconnects in mid-frame, refused connections, expiry and process pauses.
  *
- * ZOOSCOPE_SEED=n runs one life again.
+ * Each run checks that every request settles once, that no write is applied twice, that a request reported as unsent
+ * was not applied, that replies arrive in request order, and that the in-flight limit holds. A watch must fire at most
+ * once, only after a change, before any read that shows the change, and eventually.
+ *
+ * Set ZOOSCOPE_SEED=n to repeat one run.
  */
 
 import { expect, test } from 'vitest';
@@ -34,7 +35,7 @@ interface Asked {
 
 interface Watch {
   readonly path: string;
-  /** The version that the read showed; -1 until it did. */
+  /** The znode version that the read returned, or -1 until the read completes. */
   version: number;
   fired: number;
   ended: boolean;
@@ -151,7 +152,7 @@ class Life {
     if (this.zk.load.inFlight > IN_FLIGHT_MAX + 1) this.fail(`${this.zk.load.inFlight} requests in flight`);
   }
 
-  /** The network heals, and everything that can come to an end does. */
+  /** Restores the network and runs until all outstanding work has finished. */
   async heal(): Promise<void> {
     this.server.serving = true;
     for (let i = 0; i < 400; i++) {
@@ -226,7 +227,7 @@ test('a session keeps its guarantees in random runs with faults', { timeout: 120
     seen.fired += life.watches.filter((watch) => watch.fired === 1).length;
   }
   if (only !== undefined) return;
-  // The lives must be eventful, or they prove nothing.
+  // The runs must exercise enough events and faults, or they prove nothing.
   expect(seen.requests / LIVES).toBeGreaterThan(20);
   expect(seen.answered / LIVES).toBeGreaterThan(5);
   expect(seen.lost / LIVES).toBeGreaterThan(1.5);

@@ -111,22 +111,22 @@ function filterOf(text: string): Filter {
 }
 const pick = <T>(random: Random, from: readonly T[]): T => from[below(random, from.length)] as T;
 
-describe('what the words mean', () => {
-  test.each(FITS)('%s fits', (text) => expect(verdictOn(filterOf(text), NODE, AROUND)).toBe(true));
-  test.each(MISSES)('%s does not', (text) => expect(verdictOn(filterOf(text), NODE, AROUND)).toBe(false));
+describe('the filter language', () => {
+  test.each(FITS)('matches the znode with %s', (text) => expect(verdictOn(filterOf(text), NODE, AROUND)).toBe(true));
+  test.each(MISSES)('does not match the znode with %s', (text) => expect(verdictOn(filterOf(text), NODE, AROUND)).toBe(false));
 
-  test('an encoded name is found by what it says', () => {
+  test('matches a URL-encoded name by its decoded text', () => {
     expect(
       verdictOn(filterOf('name 10.0.0.7:20880'), { ...NODE, path: '/dubbo%3A%2F%2F10.0.0.7%3A20880' }, AROUND),
     ).toBe(true);
   });
 
-  test('expressions that backtrack for ever elsewhere, and JSON deeper than the stack, get an answer', () => {
+  test('handles regular expressions with catastrophic backtracking and very deeply nested JSON', () => {
     expect(verdictOn(filterOf('value ~ "(a+)+$"'), { ...NODE, text: `${'a'.repeat(20_000)}!` }, AROUND)).toBe(false);
     expect(verdictOn(filterOf('value $.a'), { ...NODE, text: '['.repeat(200_000) }, AROUND)).toBe(false);
   });
 
-  test('the manual has every word, and its examples are filters', () => {
+  test('has every keyword in the manual, and every example there parses', () => {
     const rows = [
       ...readFileSync(new URL('../../../docs/filter.md', import.meta.url), 'utf8').matchAll(/^\| (`.*?`) \|/gm),
     ];
@@ -155,12 +155,12 @@ test.each([
   ['created after 2026-02-29', 'moment', '2026-02-29'],
   ['owner web.example', 'owner', 'web.example'],
   ['value $.a[', 'jsonPath', '$.a['],
-])('%s is refused: %s expected at "%s"', (text, expected, at) => {
+])('parseFilter rejects %s, expecting %s at "%s"', (text, expected, at) => {
   const { problem } = parseFilter(text);
   expect([problem?.expected, text.slice(problem?.start, problem?.end)]).toEqual([expected, at]);
 });
 
-test('what may come next is offered', () => {
+test('completions and a broader filter are suggested for the typed text', () => {
   expect(
     ['name x ch', 'kind e', '(acl x can w', 'value ch', 'szie > 1 n'].map((text) => offersFor(text).words),
   ).toEqual([['children', 'changed'], ['ephemeral'], ['write'], [], []]);
@@ -172,7 +172,7 @@ test('what may come next is offered', () => {
   ]);
 });
 
-describe('by chance', () => {
+describe('random filters', () => {
   function composed(random: Random, depth: number): readonly [string, boolean] {
     const leaf = pick(random, below(random, 3) === 0 ? ['below /config/', 'below /conf'] : [...FITS, ...MISSES]);
     if (depth === 0) return [leaf, FITS.includes(leaf)];
@@ -185,7 +185,7 @@ describe('by chance', () => {
     ] as const);
   }
 
-  test('a verdict on a part of a node stands, and no way to a node that fits is cut off', () => {
+  test('give no wrong result on partial data, and never prune the path to a match', () => {
     const random = seededRandom(18);
     for (let round = 0; round < 1_000; round++) {
       const [text, fits] = composed(random, below(random, 4));
@@ -201,7 +201,7 @@ describe('by chance', () => {
     }
   });
 
-  test('any text is read or refused at a place within it, and finds itself in quotes', () => {
+  test('parse or fail within the text, and any quoted text matches itself', () => {
     const random = seededRandom(19);
     const pieces = [...Object.keys(WORDS), ...'"\'“()[]*?\\$.~=<!/1 \n汉😀', 'or', 'not', 'like', ' ', ' ', ' '];
     for (let round = 0; round < 3_000; round++) {
@@ -214,7 +214,7 @@ describe('by chance', () => {
     }
   });
 
-  test('dates are those of the calendar', () => {
+  test('parse ISO dates to the same instant as Date', () => {
     const random = seededRandom(20);
     for (let round = 0; round < 2_000; round++) {
       const atMs = below(random, 2 ** 30) * 4_001;

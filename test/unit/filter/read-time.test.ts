@@ -1,4 +1,4 @@
-/** Times as people type them, in a zone whose clocks went forward last night. */
+/** Tests the parsing of typed times, in a time zone that switched to summer time last night. */
 
 import { expect, it } from 'vitest';
 import { readTime } from '../../../src/core/filter/read-time.ts';
@@ -17,10 +17,10 @@ it.each([
   ['2026-03-02 14:05:09,250', '02T13:05:09.250'],
   ['2026-03-02T14:05Z', '02T14:05'],
   ['2026-03-02T14:05:09.001-03:30', '02T17:35:09.001'],
-])('reads %s', (typed, meant) => {
+])('parseTimeInput parses %s', (typed, meant) => {
   expect(readTime(typed, NOW, berlin)).toBe(Date.parse(`2026-03-${meant}${meant.includes('+') ? '' : 'Z'}`));
 });
 
-it.each(['', '12', '25:00', '2026-02-30', 'soon', 'yesterday noon'])('refuses "%s"', (typed) => {
+it.each(['', '12', '25:00', '2026-02-30', 'soon', 'yesterday noon'])('parseTimeInput rejects "%s"', (typed) => {
   expect(readTime(typed, NOW, berlin)).toBeNull();
 });

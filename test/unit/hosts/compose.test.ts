@@ -1,4 +1,4 @@
-/** The app without a face, on real files: composed, called over a link, closed. */
+/** Tests the composed app without a UI, on real files: startup, calls over a link, and shutdown. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ beforeEach(() => {
 });
 afterEach(() => removeTemporaryDirectory(folder));
 
-describe('the app', () => {
+describe('the composed app', () => {
   const apps: App[] = [];
   const compose = async (): Promise<App> => {
     const files = { ...appFiles(import.meta.dirname), serverEntry: join(folder, 'missing.js') };
@@ -45,7 +45,7 @@ describe('the app', () => {
     await Promise.all(apps.splice(0).map((app) => app.close()));
   });
 
-  test('says what it is', async () => {
+  test('reports its version, host and platform', async () => {
     const { version } = JSON.parse(readFileSync(join(appFiles(import.meta.dirname).root, 'package.json'), 'utf8')) as {
       version: string;
     };
@@ -59,14 +59,14 @@ describe('the app', () => {
     });
   });
 
-  test('does not offer to leave servers behind where it is an AppImage', async () => {
+  test('does not offer to leave servers running when it is an AppImage', async () => {
     vi.stubEnv('APPIMAGE', '/home/ann/Zooscope.AppImage');
     const app = await compose();
     vi.unstubAllEnvs();
     expect(await apiOf(app).call('app.info', {})).toMatchObject({ serversMayStay: false });
   });
 
-  test('keeps settings from one start to the next, and tells every view', async () => {
+  test('persists settings across restarts, and notifies every renderer of a change', async () => {
     const first = await compose();
     const seen: string[] = [];
     apiOf(first).on('settings.changed', (settings) => seen.push(settings.theme));
@@ -76,14 +76,14 @@ describe('the app', () => {
     expect(await apiOf(await compose()).call('settings.get', {})).toMatchObject({ theme: 'dark' });
   });
 
-  test('refuses bad params whole', async () => {
+  test('rejects a call with invalid parameters', async () => {
     const api = apiOf(await compose());
     await expect(api.call('settings.set', { clusterPollMs: -1 })).rejects.toMatchObject({
       failure: { kind: 'usage', code: 'InvalidParams', message: expect.stringContaining('clusterPollMs') },
     });
   });
 
-  test('opens what the command line asked for, each ensemble saved once', async () => {
+  test('opens the connect string from the command line, and saves it only once', async () => {
     const first = await compose();
     await first.chooseStart('127.0.0.1:1,127.0.0.1:2/app');
     const info = await apiOf(first).call('app.info', {});
@@ -96,7 +96,7 @@ describe('the app', () => {
     expect(await apiOf(second).call('app.info', {})).toMatchObject({ startProfileId: profile?.id });
   });
 
-  test('opens nothing where a connection is saved and nothing was asked for', async () => {
+  test('opens nothing by default when a saved connection exists', async () => {
     const app = await compose();
     const api = apiOf(app);
     await api.call('profiles.save', { ...PROFILE_DEFAULTS, auth: [], id: null, name: 'mine' });
@@ -104,13 +104,13 @@ describe('the app', () => {
     expect(await api.call('app.info', {})).toMatchObject({ startProfileId: null });
   });
 
-  test('starts empty, and can be used, when the local server of the first run does not start', async () => {
+  test('starts with no connection if the first-run local server fails to start', async () => {
     const app = await compose();
     await app.chooseStart(null);
     expect(await apiOf(app).call('app.info', {})).toMatchObject({ startProfileId: null });
   });
 
-  test('has its data directory to itself until it is closed', async () => {
+  test('locks its data directory until it is closed', async () => {
     const first = await compose();
     await expect(compose()).rejects.toMatchObject({
       code: 'AlreadyRunning',

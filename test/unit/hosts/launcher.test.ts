@@ -1,4 +1,4 @@
-/** bin/zooscope.js in a checkout of its own, with a builder and a command that only say what happened. */
+/** Tests the `zooscope` launcher in a temporary checkout, with a stub builder and a stub command. */
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -52,7 +52,7 @@ const builds = (): number =>
   existsSync(join(root, 'builds.txt')) ? readFileSync(join(root, 'builds.txt'), 'utf8').split('\n').length - 1 : 0;
 const touchLater = (file: string): void => utimesSync(join(root, file), new Date(), new Date(Date.now() + 10_000));
 
-test('builds what is missing, with one line, then runs the command from wherever it is called', () => {
+test('the launcher builds a missing app with one line of output, then runs the command from any directory', () => {
   const first = run({}, dirname(root));
   expect(first).toMatchObject({
     status: 5,
@@ -64,21 +64,21 @@ test('builds what is missing, with one line, then runs the command from wherever
   expect(builds()).toBe(1);
 });
 
-test.each(['src/hosts/x.ts', 'package.json', 'electron.vite.config.ts'])('builds again when %s is newer', (file) => {
+test.each(['src/hosts/x.ts', 'package.json', 'electron.vite.config.ts'])('the launcher rebuilds when %s is newer', (file) => {
   run();
   touchLater(file);
   expect(run().status).toBe(5);
   expect(builds()).toBe(2);
 });
 
-test('builds again when a part of the build is gone', () => {
+test('the launcher rebuilds when a build output is missing', () => {
   run();
   rmSync(join(root, 'out', 'preload', 'preload.cjs'));
   run();
   expect(builds()).toBe(2);
 });
 
-test('shows what the builder said when it fails', () => {
+test('the launcher shows the builder\'s output when the build fails', () => {
   const { status, stdout, stderr } = run({ BUILD_FAILS: '1' });
   expect(status).toBe(1);
   expect(stdout).toBe('');
@@ -87,14 +87,14 @@ test('shows what the builder said when it fails', () => {
   expect(run().status).toBe(5);
 });
 
-test('says what to do when the packages are not installed', () => {
+test('the launcher suggests npm ci when the packages are not installed', () => {
   rmSync(join(root, 'node_modules'), { recursive: true });
   const { status, stderr } = run();
   expect(status).toBe(1);
   expect(stderr).toMatch(/^zooscope: .*`npm ci`.*\n$/);
 });
 
-test('builds once when it is started several times at once', async () => {
+test('concurrent launches build only once', async () => {
   const children = Array.from({ length: 3 }, () => {
     const child = spawn(process.execPath, [join(root, 'bin', 'zooscope.js')], {
       env: { ...process.env, BUILD_MS: '300' },
@@ -107,21 +107,21 @@ test('builds once when it is started several times at once', async () => {
   expect(builds()).toBe(1);
 });
 
-test('runs a build without its sources as it is', () => {
+test('the launcher runs an existing build when there are no sources', () => {
   run();
   for (const folder of ['src', 'scripts', 'node_modules']) rmSync(join(root, folder), { recursive: true });
   touchLater('package.json');
   expect(run()).toMatchObject({ status: 5, stderr: '' });
 });
 
-test('says what to do when a package came without its build', () => {
+test('the launcher explains a package that has neither build nor sources', () => {
   rmSync(join(root, 'src'), { recursive: true });
   const { status, stderr } = run();
   expect(status).toBe(1);
   expect(stderr).toMatch(/^zooscope: .*without the built app.*--ignore-scripts.*\n$/);
 });
 
-test('refuses a Node that is too old, in one line', () => {
+test('the launcher rejects an old Node version with one line', () => {
   const trick = `Object.defineProperty(process.versions, 'node', { value: '20.18.3' }); await import(${JSON.stringify(join(root, 'bin', 'zooscope.js'))})`;
   const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', trick], { encoding: 'utf8' });
   expect(status).toBe(1);

@@ -1,4 +1,4 @@
-/** Byte arrays that stand for themselves, reports as lines, and the files of the app. */
+/** Tests small host utilities: unsharing byte arrays, MessagePack frames, log lines and the app's file paths. */
 
 import { existsSync } from 'node:fs';
 import { expect, describe, test, vi } from 'vitest';
@@ -9,13 +9,13 @@ import { ownBytes } from '../../../src/app/node/own-bytes.ts';
 import { logLevelOf, streamLogger } from '../../../src/app/node/stream-logger.ts';
 import { decodeFrame as decodeInView, encodeFrame as encodeInView } from '../../../src/app/view/api/frames.ts';
 
-describe('own bytes', () => {
-  test('keeps what stands for itself already, and everything around it', () => {
+describe('unshareByteArrays', () => {
+  test('returns the same object when no byte array shares its buffer', () => {
     const value = { list: [Uint8Array.of(1, 2), null, 'x', 5n], none: undefined };
     expect(ownBytes(value)).toBe(value);
   });
 
-  test('copies slices and buffers, and leaves the original as it was', () => {
+  test('copies subarrays and Buffers without modifying the original', () => {
     const slice = new Uint8Array(100).subarray(10, 12);
     const value = { a: { list: [slice, 1] }, b: { same: true } };
     const owned = ownBytes(value) as typeof value;
@@ -26,14 +26,14 @@ describe('own bytes', () => {
     expect(Object.getPrototypeOf(ownBytes(Buffer.from('x')))).toBe(Uint8Array.prototype);
   });
 
-  test('refuses nesting without end', () => {
+  test('throws on a cyclic object', () => {
     const endless: Record<string, unknown> = {};
     endless['self'] = endless;
     expect(() => ownBytes(endless)).toThrow(RangeError);
   });
 });
 
-test('both halves of the MessagePack code speak alike', () => {
+test('the Node and renderer MessagePack codecs are compatible', () => {
   const value = { id: -5n, big: 2 ** 40, data: Uint8Array.of(1), none: null, gone: undefined, list: [1.5, 'ä'] };
   const { gone: _gone, ...rest } = value;
   expect(encodeFrame(value)).toStrictEqual(encodeInView(value));
@@ -41,8 +41,8 @@ test('both halves of the MessagePack code speak alike', () => {
   expect(decodeInView(encodeFrame(value))).toStrictEqual(rest);
 });
 
-describe('reports', () => {
-  test('are one line each, from their level upwards', () => {
+describe('the stream logger', () => {
+  test('writes one line per message at or above its level', () => {
     const write = vi.fn();
     const logger = streamLogger(write, 'warn');
     logger.log('info', 'not this');
@@ -52,13 +52,13 @@ describe('reports', () => {
     ]);
   });
 
-  test('say what an error was', () => {
+  test('includes the name and message of an error', () => {
     const write = vi.fn();
     streamLogger(write, 'warn').log('error', 'no snapshot', { error: new RangeError('too long') });
     expect(write.mock.calls).toStrictEqual([['zooscope: error: no snapshot error="RangeError: too long"\n']]);
   });
 
-  test('take their level from a word', () => {
+  test('parses its level from a name, and defaults to warn', () => {
     expect([logLevelOf('debug'), logLevelOf('bogus'), logLevelOf(undefined), logLevelOf('toString')]).toStrictEqual([
       'debug',
       'warn',
@@ -68,11 +68,11 @@ describe('reports', () => {
   });
 });
 
-test('the server tells the version of the package', () => {
+test('the server version includes the package version', () => {
   expect(SERVER_VERSION).toContain(`-zooscope-${appFiles(import.meta.dirname).version},`);
 });
 
-test('the app finds its files from wherever its code lies', () => {
+test('the app locates its files from any of its code directories', () => {
   const files = appFiles(import.meta.dirname);
   expect(files.version).toMatch(/^\d+\.\d+\.\d+/);
   expect(existsSync(files.resources)).toBe(true);

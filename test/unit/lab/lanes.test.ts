@@ -1,4 +1,7 @@
-/** Files of events and what is drawn of them: a stored run of three real servers, whole, in parts and damaged by chance. */
+/**
+ * Tests Lab event files and their timeline, using a stored run of three real servers: complete, in parts and randomly
+ * corrupted.
+ */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -34,7 +37,7 @@ function told({ events, sessions }: Recording, words = en): string[] {
   return marksOf(events, sessions).map((mark) => narrator.sentence(mark));
 }
 
-test('a stored file opens whole, with every field, and is told in both languages', () => {
+test('a stored event file is parsed with every field, and is narrated in both languages', () => {
   expect(whole.events).toEqual(LINES.slice(1).map((line, at) => ({ ...(JSON.parse(line) as object), seq: at + 1 })));
   expect(told(whole).join('\n')).toMatch(
     /fires a watch of B[^]*is killed[^]*leads epoch 2[^]*It throws away: setData \/x/,
@@ -43,7 +46,7 @@ test('a stored file opens whole, with every field, and is told in both languages
   expect(read(writeRecording(whole))).toEqual(whole);
 });
 
-test('in short: who leads, the last switch, whose session ended, and what the old leader gave up', () => {
+test('the highlights are the leader, the last action, the expired session and the old leader\'s resync', () => {
   expect(gistOf(marksOf(whole.events, {})).map(({ event }) => event)).toMatchObject([
     { role: 'leader', epoch: 2 },
     { verb: 'start' },
@@ -53,7 +56,7 @@ test('in short: who leads, the last switch, whose session ended, and what the ol
   expect(told(whole)).toContain('Server 3 finds the election decided without it: servers 1, 2 are for Server 2.');
 });
 
-test('in short, a leader that was killed leads no more', () => {
+test('the highlights omit a leader that was killed', () => {
   const leads = whole.events.filter((event) => event.kind === 'serving' && event.epoch === 1);
   const kills = whole.events.filter((event) => event.kind === 'action' && event.verb === 'kill');
   expect(
@@ -61,7 +64,7 @@ test('in short, a leader that was killed leads no more', () => {
   ).toEqual([['serving'], ['action']]);
 });
 
-test('in short, a write without an answer is not pushed out by the election after it', () => {
+test('the highlights keep a write without a reply despite a later election', () => {
   const events = madeUp(
     { kind: 'catchUp', how: 'SNAP' },
     { kind: 'action', verb: 'cut' },
@@ -81,7 +84,7 @@ test('in short, a write without an answer is not pushed out by the election afte
   expect(gistOf(marksOf(events, {})).map(({ event }) => event.kind)).toEqual(['action', 'said', 'serving', 'expired']);
 });
 
-test('of a walkthrough’s step, all is told that it expects clients to say', () => {
+test('the highlights of a walkthrough step include all expected client output', () => {
   const said = (client: string, text: string) => ({ kind: 'said', client, text });
   const events = madeUp(
     { kind: 'quorum', path: '/x' },
@@ -101,7 +104,7 @@ test('of a walkthrough’s step, all is told that it expects clients to say', ()
   ]);
 });
 
-test('what the servers were at a moment, and where a log ended', () => {
+test('server states and last logged zxids are reconstructed for any point in time', () => {
   const standing = (events: readonly LabEvent[]): string[] =>
     serversAfter(events)
       .sort((a, b) => a.id - b.id)
@@ -114,7 +117,7 @@ test('what the servers were at a moment, and where a log ended', () => {
   expect(loggedBy(upTo('kill'), 3)).toBe(loggedBy(upTo('kill'), 1)! + 1n);
 });
 
-test('sentences say why the whole tree is sent, and have no UUIDs and no names from the wire', () => {
+test('the narration explains a snapshot sync, and has no UUIDs or wire-level operation names', () => {
   expect(told(whole).join('\n')).toMatch(/which Server 2 never had, and a log is not cut back across epochs/);
   expect(told(whole).join('\n')).not.toContain('create2');
   const commit = { kind: 'quorum', server: 2, zxid: '0x1', acks: [1, 2], voters: 3, session: '0xb' };
@@ -128,7 +131,7 @@ test('sentences say why the whole tree is sent, and have no UUIDs and no names f
   ]);
 });
 
-test('at first sight there are no bare names of packets, and not the write by which servers are tried', () => {
+test('the default view shows no raw packet names and omits the probe write', () => {
   const narrator = new Narrator(en, whole.events, {});
   const labels = marksOf(whole.events, {})
     .filter(({ event }) => event.kind === 'sent')
@@ -149,7 +152,7 @@ test('at first sight there are no bare names of packets, and not the write by wh
   ).toEqual([0, 1]);
 });
 
-test('it opens as Windows saves it, and cut off within a line', () => {
+test('an event file opens in UTF-16 with CRLF, and when truncated within a line', () => {
   expect(read(`\ufeff${STORED.replaceAll('\n', ' \r\n\r\n')}`, 'utf16le')).toEqual(whole);
   expect(read(STORED.slice(0, -9))).toEqual({
     ...whole,
@@ -158,7 +161,7 @@ test('it opens as Windows saves it, and cut off within a line', () => {
   });
 });
 
-test('the servers’ own files, one behind the other, give the same arrows', () => {
+test('concatenated per-server event files give the same arrows', () => {
   const joined = [1, 2, 3]
     .flatMap((id) => LINES.filter((line) => line.includes(`"server":${id},`)))
     .join('\n')
@@ -171,13 +174,13 @@ test('the servers’ own files, one behind the other, give the same arrows', () 
   expect(arrows(read(joined))).toEqual(arrows(whole));
 });
 
-test('what cannot be opened says why', () => {
+test('an empty, newer or oversized event file is rejected with the reason', () => {
   expect(() => read('')).toThrow('no line of it is an event');
   expect(() => read(STORED.replace('"version":1', '"version":2'))).toThrow('of version 2');
   expect(() => readRecording(new Uint8Array(EVENTS_FILE_BYTES_MAX + 1))).toThrow('32 MiB at most');
 });
 
-test('whatever field is spoilt, each line is an event that can be told, or is counted', () => {
+test('a line with a corrupt field is either narrated correctly or counted as skipped', () => {
   const odd = [null, undefined, -1, 1e300, '', 'constructor', '0xzz', [], [null], {}, true];
   for (const seed of SEEDS) {
     const random = seededRandom(seed);
@@ -199,7 +202,7 @@ test('whatever field is spoilt, each line is an event that can be told, or is co
   }
 });
 
-test('of any part of the events, in any order: each is drawn once, later is further right, and labels keep apart', () => {
+test('the layout draws any subset of events once, in time order, without overlapping labels', () => {
   for (const seed of SEEDS) {
     const random = seededRandom(seed);
     const events = shuffled(random, whole.events).slice(below(random, whole.events.length));

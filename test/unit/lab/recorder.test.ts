@@ -1,4 +1,4 @@
-/** What is done by hand, as a script. */
+/** Tests how manual Lab actions are recorded as a script. */
 
 import { expect, test } from 'vitest';
 import { writeScript } from '../../../src/features/lab/core/by-hand.ts';
@@ -16,7 +16,7 @@ const THIRD = stage('follower', 'follower', 'leader');
 const said = (...texts: string[]): LabEvent[] =>
   texts.map((text, seq) => ({ kind: 'said', client: 'writer1', text, at: 0, server: 0, seq }));
 
-/** The lines after the head. Each script has to be understood. */
+/** Records the actions, checks that the script parses, and returns its lines after the header. */
 function recorded(...switches: [lines: string, before: Standing, after?: Standing][]): string[] {
   const recorder = new Recorder();
   const script = switches.reduce(
@@ -27,7 +27,7 @@ function recorded(...switches: [lines: string, before: Standing, after?: Standin
   return script.trimEnd().split('\n').slice(2);
 }
 
-test('the same experiment is the same script, whichever server leads', () => {
+test('the same experiment gives the same script whichever server leads', () => {
   const script = recorded(['cut 2 3\npartition 3 1,2\nslow 1 200ms\nlose 1 20%', THIRD]);
   expect(script).toEqual([
     'name leader as leaderA',
@@ -41,7 +41,7 @@ test('the same experiment is the same script, whichever server leads', () => {
   expect(recorded(['cut 3 2\npartition 2 1,3\nslow 1 200ms\nlose 1 20%', SECOND])).toEqual(script);
 });
 
-test('after an election the new leader is asked for, and a follower has to be one', () => {
+test('after an election, the script expects the new roles before it uses them', () => {
   expect(
     recorded(
       ['kill 3', THIRD],
@@ -58,7 +58,7 @@ test('after an election the new leader is asked for, and a follower has to be on
   ]);
 });
 
-test('a server that is added gets a name, and a write brings its client and its folder along', () => {
+test('an added server gets a name, and a write also records its client and parent znode', () => {
   const four = stage('follower', 'follower', 'leader', 'follower');
   expect(recorded(['add server', THIRD, four], ['writer4 create -s /lab/via4- &', four]).slice(3)).toEqual([
     'add server as addedA',
@@ -68,13 +68,13 @@ test('a server that is added gets a name, and a write brings its client and its 
   ]);
 });
 
-test('a script that was emptied names its servers anew', () => {
+test('an emptied script names its servers again', () => {
   const recorder = new Recorder();
   recorder.add('', 'kill 1', [THIRD, THIRD]);
   expect(recorder.add('', 'kill 2', [SECOND, SECOND])).toMatch(/name leader as leaderA\n[^]*kill leaderA\n$/);
 });
 
-test('writes go below one folder, which is asked for until it is known to be there', () => {
+test('the write script creates its parent znode until it is known to exist', () => {
   const answers = [
     [],
     ['create /lab: ConnectionLoss'],

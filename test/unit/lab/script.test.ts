@@ -1,4 +1,4 @@
-/** Scripts of the lab as people write them, and as they miswrite them. */
+/** Tests the parsing of valid and invalid Lab scripts. */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -12,7 +12,7 @@ import type { UsageError } from '../../../src/core/model/errors.ts';
 import { causeIn } from '../../../src/app/view/i18n/causes.ts';
 import '../../../src/features/lab/view/messages.ts';
 
-test('cases, blanks, comments and line ends do not matter', () => {
+test('the parser ignores case, whitespace, comments and line-ending style', () => {
   expect(
     parseScript('\ufeff# why\r\n  KILL Leader as old \r\n\r\nslow\told 2 1.5s # late\rclient A; A create -e /x &'),
   ).toMatchObject([
@@ -32,7 +32,7 @@ test.each([
   ['servers 12', 'from 2 to 9'],
   ['client A; expect A never said “working”', 'curly quotes'],
   ['exec echo "a', 'ends within "'],
-])('%j is refused before anything runs', (script, message) => {
+])('the script %j is rejected before it runs', (script, message) => {
   expect(() => shapeOf(parseScript(script))).toThrow(message);
 });
 
@@ -63,11 +63,11 @@ test.each([
   ['cut b as s; heal s', 'nobody is called s; only a server is named by as: write “name server of b as s”'],
   ['name 1 as s; cut server of s', 's is no client and no program'],
   ['expect b does not say x after b for 1s', 'b cannot be its own successor'],
-])('%j is told what to write', (line, why) => {
+])('the error for %j suggests a correction', (line, why) => {
   expect(mistakesOf(`spawn b node\n${line}`)).toEqual([expect.stringContaining(`”: ${why}`)]);
 });
 
-test('all wrong lines are told at once, in both languages, and none for the fault of an earlier one', () => {
+test('all invalid lines are reported together, in both languages, without follow-on errors', () => {
   const told = mistakesOf(
     'servers 12\nspwan a node\nkil leader as old\nstart old\nkill 13\npause aa\nspawn b "node\nname 1 2 as s\ncut b s\nname a as t\nheal t',
   );
@@ -80,7 +80,7 @@ test('all wrong lines are told at once, in both languages, and none for the faul
   expect(causeIn('zh-CN', many.join('\n'))).not.toMatch(/there/);
 });
 
-test('“server” and “of” are still names', () => {
+test('“server” and “of” can be used as names', () => {
   expect(
     parseScript('client server; name 1 as of; cut server of as x; spawn p on server of server ./on 1').slice(2),
   ).toMatchObject([
@@ -89,19 +89,19 @@ test('“server” and “of” are still names', () => {
   ]);
 });
 
-test('in walkthroughs every name stands where its bearer can', () => {
+test('every walkthrough script parses without errors', () => {
   for (const { setup, steps } of WALKTHROUGHS)
     expect(readLines([...setup, ...steps.flatMap(({ script }) => script)].join('\n')).mistakes).toEqual([]);
 });
 
-test('walkthroughs have the same answers and servers in both languages', () => {
+test('walkthroughs have the same answers and server placeholders in both languages', () => {
   const servers = (texts: object): Set<string> => new Set(JSON.stringify(texts).match(/\{\w+\}/g));
   for (const { en, 'zh-CN': zh } of WALKTHROUGHS.flatMap(({ steps }) => steps)) {
     expect([zh.answers.length, servers(zh)]).toEqual([en.answers.length, servers(en)]);
   }
 });
 
-test('a stored script reads as it did, also as Windows saves it', () => {
+test('a stored script still parses, also in UTF-16 with CRLF', () => {
   const text = readFileSync(new URL('../../vectors/stored/f23f796/lost-write.lab', import.meta.url), 'utf8');
   const steps = parseScript(text);
   expect(steps.map(({ form }) => form).join(' ')).toBe(
@@ -126,7 +126,7 @@ const SAMPLES: Readonly<Record<string, string>> = {
   'COMMAND...': 'node -v',
 };
 
-/** A line of a form, by chance. */
+/** Generates a random line that matches a usage pattern of the grammar. */
 function lineOf(random: Random, usage: string, value: string): string[] {
   const words = usage.replace(/ \[([^\]]+)\]/g, (_whole, part: string) => pick(random, ['', ` ${part}`])).split(' ');
   return words.map((word) =>
@@ -134,7 +134,7 @@ function lineOf(random: Random, usage: string, value: string): string[] {
   );
 }
 
-test('every line that a form allows is read as that form, and any quoted text comes out as it went in', () => {
+test('every generated line parses as its grammar form, and quoted text round-trips', () => {
   const random = seededRandom(1);
   for (const [form, usage] of Object.entries(FORMS)) {
     for (let run = 0; run < 40; run++) {
@@ -148,7 +148,7 @@ test('every line that a form allows is read as that form, and any quoted text co
   }
 });
 
-test('a line with a word spoilt is one step, or is refused by its number, with the reason in Chinese too', () => {
+test('a line with a corrupted token parses as one step, or is rejected with its number and a Chinese reason', () => {
   const random = seededRandom(2);
   for (let run = 0; run < 1_000; run++) {
     const words = lineOf(random, pick(random, Object.values(FORMS)), 'get /x: 1');
@@ -167,7 +167,7 @@ test('a line with a word spoilt is one step, or is refused by its number, with t
   }
 });
 
-test('a failed step is told in Chinese, down to how each server stands', () => {
+test('a failed step is translated into Chinese, including the state of each server', () => {
   expect(
     causeIn(
       'zh-CN',

@@ -1,4 +1,4 @@
-/** `expect … does not say`, on programs whose lines and times the test makes. */
+/** Tests `expect … does not say` with fake programs whose output and timing the test controls. */
 
 import { expect, test } from 'vitest';
 import { parseScript } from '../../../src/features/lab/core/script/parse.ts';
@@ -10,7 +10,11 @@ import { causeIn } from '../../../src/app/view/i18n/causes.ts';
 import '../../../src/features/lab/view/messages.ts';
 import { fakeClock, settle } from '../services/fake-clock.ts';
 
-/** The last step of a script that begins with the programs a and b. @param lines who says what, after how many ms */
+/**
+ * Runs a script after spawning the programs a and b, and returns the result of its last step.
+ *
+ * @param lines The output as [time in ms, program, text].
+ */
 async function lastStep(
   script: string,
   lines: readonly (readonly [number, string, string])[],
@@ -47,7 +51,7 @@ async function lastStep(
   return results.at(-1);
 }
 
-test('it passes after its whole time, whatever was said before the switch or by others', async () => {
+test('the expectation passes after its full duration, ignoring earlier output and other programs', async () => {
   expect(
     await lastStep('wait 1s; resume a; expect a does not say working for 2s', [
       [200, 'a', 'working'],
@@ -57,14 +61,14 @@ test('it passes after its whole time, whatever was said before the switch or by 
   ).toMatchObject({ ok: true, ms: 2_000 });
 });
 
-test('it fails at once, with the line and its time', async () => {
+test('the expectation fails immediately with the matching line and its time', async () => {
   const step = await lastStep('resume a; expect a does not say working for 1min', [[600, 'a', 'working 7']]);
   expect(step).toMatchObject({ ok: false, note: 'a said “working 7” 0.60 s after the last switch' });
   expect(step?.ms).toBeLessThan(1_000);
   expect(causeIn('zh-CN', step?.note ?? '')).toBe('a 在上一次操作 0.60 秒后说了“working 7”');
 });
 
-test('a line that an earlier expectation has gone past counts', async () => {
+test('the expectation also checks a line that an earlier expectation has skipped', async () => {
   expect(
     await lastStep('expect a says done; expect a does not say working for 0s', [
       [200, 'a', 'working'],
@@ -73,7 +77,7 @@ test('a line that an earlier expectation has gone past counts', async () => {
   ).toMatchObject({ ok: false, note: 'a said “working” 0.20 s after its start' });
 });
 
-test('with a successor it counts from that one’s first line, which has to come', async () => {
+test('with a successor, the expectation starts at the successor’s first matching line, which is required', async () => {
   const script = 'resume b; expect b does not say working after a for 1s';
   const handover = [
     [200, 'b', 'working 8'],
@@ -89,7 +93,7 @@ test('with a successor it counts from that one’s first line, which has to come
   });
 });
 
-test('a flood of other lines hides none', () => {
+test('a flood of other lines does not push a matching line out of the transcript', () => {
   let now = 0;
   const transcript = new Transcript(['working'], () => now++);
   transcript.add('working 1');

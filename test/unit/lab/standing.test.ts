@@ -1,4 +1,4 @@
-/** What the stage concludes from roles, zxids and cut lines. */
+/** Tests what the Lab derives from roles, zxids and cut network links. */
 
 import { expect, test } from 'vitest';
 import {
@@ -22,18 +22,18 @@ const cut = (...ends: [string, string][]): Standing => ({
   lines: ends.map(([a, b]) => ({ a, b, cut: true })),
 });
 
-test('neither an observer nor a client counts for a leader', () => {
+test('observers and clients do not count towards a leader\'s quorum', () => {
   const half = cut(['1', '3'], ['A', '3']);
   const alone = cut(['1', '3'], ['3', '2']);
   expect([reachesQuorum(half, 3), isCutOff(half, 3)]).toEqual([true, false]);
   expect([reachesQuorum(alone, 3), isCutOff(alone, 3), isCutOff(alone, 1)]).toEqual([false, true, false]);
 });
 
-test('a server is behind by a number only within the leader’s epoch', () => {
+test('a server\'s lag is counted only within the leader’s epoch', () => {
   expect(servers.map((server) => behindBy(cut(), server))).toEqual([3, 0, 0, 0]);
 });
 
-test('one that serves an epoch without writes is not behind', () => {
+test('a server that serves an epoch without writes is not considered behind', () => {
   const fresh = {
     lines: [],
     servers: servers.map((server) => (server.id === 3 ? { ...server, zxid: 0x2_0000_0000n } : server)),
@@ -41,7 +41,7 @@ test('one that serves an epoch without writes is not behind', () => {
   expect([fresh, cut()].map((standing) => awaitsFirstWrite(standing, servers[1]!))).toEqual([true, false]);
 });
 
-test('why nobody can lead, and what mends it', () => {
+test('the obstacle to a quorum is identified, and the repair script removes it', () => {
   const without = (...ids: number[]): Standing => ({
     ...cut(['1', '2']),
     servers: servers.map((server) => (ids.includes(server.id) ? { ...server, state: 'killed' } : server)),

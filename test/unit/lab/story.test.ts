@@ -1,4 +1,4 @@
-/** The part of a run's story that is told after a failure. */
+/** Tests the part of a run's timeline that is printed after a failure. */
 
 import { expect, test } from 'vitest';
 import { lastOf, storyOf } from '../../../src/features/lab/cli/story.ts';
@@ -17,7 +17,7 @@ const told = (events: readonly OutsideEvent[]): string[] =>
     ),
   ).map(({ text }) => text);
 
-test('like lines are folded so that it is still seen who worked beside whom', () => {
+test('similar lines are collapsed, but overlapping output of two programs stays visible', () => {
   const both = times(3, (n) => [said('a', `working ${n}`), said('b', `working ${n + 9}`)]);
   expect(
     told([
@@ -39,7 +39,7 @@ test('like lines are folded so that it is still seen who worked beside whom', ()
   ]);
 });
 
-test('it reaches back past what mends to the last fault, and is bounded', () => {
+test('the failure timeline starts at the last fault before any repair, and has a bounded length', () => {
   const lines = told([
     action('pause'),
     ...unlike(50),

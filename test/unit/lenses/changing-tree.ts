@@ -1,4 +1,4 @@
-/** Reads a tree that changes during the reading, because a lens never gets an atomic view. */
+/** Reads a tree that changes during the read, because a lens never gets an atomic view. */
 
 import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
 import { BOUNDS, Reader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
@@ -7,7 +7,7 @@ import { listProblems } from '../../support/products/problems.ts';
 import { sourceOf, type Scene } from '../../support/products/scene.ts';
 import { ROOTS, type LensId } from '../../support/products/trees.ts';
 
-/** The warnings and errors of all readings in which `before` becomes `after` between any two requests. */
+/** Returns the warnings and errors from all reads in which `before` changes to `after` between any two requests. */
 export async function listProblemsDuringChange(id: LensId, before: Scene, after: Scene): Promise<string[]> {
   const lens = BUILT_IN.find((each) => each.id === id)!;
   const sources = [sourceOf(before), sourceOf(after)] as const;

@@ -1,4 +1,4 @@
-/** The ClickHouse lens on trees that ClickHouse wrote, and on variations of them. */
+/** Tests the ClickHouse lens on trees that ClickHouse wrote, and on variations of them. */
 
 import { describe, expect, it } from 'vitest';
 import { ephemeral, many, node, NOW_MS, recorded, without, type Scene } from '../../support/products/scene.ts';
@@ -52,7 +52,7 @@ describe('an inactive replica', () => {
     ]);
   });
 
-  it('is an outage if it is the last one, and is then never dropped', async () => {
+  it('is an outage if it is the last replica, and dropping it is then never suggested', async () => {
     const { findings, says } = await read(without(BROKEN, `${TABLES}/visits/replicas/ch1/is_active`));
     expect(findings.find(({ code }) => code === 'abandoned')).toMatchObject({
       tone: 'wrong',
@@ -63,7 +63,7 @@ describe('an inactive replica', () => {
   });
 });
 
-it('does not take a new replica, which ClickHouse marks as lost, for a stale one', async () => {
+it('does not mistake a new replica, which ClickHouse marks as lost, for a stale one', async () => {
   const marked = { [`${CH2}/is_lost`]: node('1'), [`${CH2}/log_pointer`]: node('') };
   expect((await read(HEALTHY, marked)).codes).toEqual(['cloning']);
   const created = { [CH2]: node('', { ageMs: 500 }), [`${CH2}/host`]: node('') };

@@ -1,21 +1,21 @@
-/** What people have reported in public, by repository and number on GitHub, planted and answered; then what lies near it. */
+/** Reproduces problems from public GitHub issues, identified by repository and number, and some related problems. */
 
 import { describe, expect, test } from 'vitest';
 import { BROKEN, members, quota, WELL } from '../../support/products/trees.ts';
 import { seen } from './support.ts';
 
-describe('/zookeeper', () => {
+describe('the /zookeeper lens', () => {
   test.each([
     ['apache/zookeeper 934: a quota stops nobody', 'softLimit', /\/app has 6 of 4 nodes\. Servers only log/],
     ['apache/zookeeper 938: a quota outlives its node', 'orphanQuota', /left on \/old.*delquota \/old/],
     ['bitnami/bitnami-docker-zookeeper 34: no quorum with 0.0.0.0', 'anyAddress', /^Server 1 has a wildcard/],
     ['pravega/zookeeper-operator 66: a member stays observer', 'noSpare', /Voters: 2 of 3/],
-  ])('%s', async (_name, code, words) => expect((await seen('zookeeper', BROKEN.zookeeper)).says[code]).toMatch(words));
+  ])('reports the problem of %s', async (_name, code, words) => expect((await seen('zookeeper', BROKEN.zookeeper)).says[code]).toMatch(words));
   test.each([
     [quota('/app', 'count=1,bytes=-1=;byteHardLimit=-1;countHardLimit=10', 'count=10,bytes=0'), ['hardLimit']],
     [quota('/app', 'count=-1,bytes=100', 'count=1,bytes=81'), ['nearLimit']],
     [members('a participant', 'b participant', 'c participant', 'd participant'), ['evenVoters']],
-  ])('other trouble %#', async (change, codes) =>
+  ])('reports related problem %#', async (change, codes) =>
     expect((await seen('zookeeper', { ...WELL.zookeeper, ...change })).codes).toEqual(codes),
   );
 });

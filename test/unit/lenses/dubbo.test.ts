@@ -1,4 +1,4 @@
-/** The Dubbo lens on planted trees. test/unit/services/coordination/services.test.ts replays the recorded ones. */
+/** Tests the Dubbo lens on constructed trees. The service discovery tests replay the recorded ones. */
 
 import { describe, expect, test } from 'vitest';
 import { dubbo } from '../../../src/features/lenses/core/dubbo/lens.ts';
@@ -29,7 +29,7 @@ test.each([
     'mismatch',
     /Requested by mobile: version 2\.0\.0\. Offered: version 1\.0\.0 over dubbo/,
   ],
-])('%s', async (_name, code, text) => expect((await seen('dubbo', BROKEN.dubbo)).says[code]).toMatch(text));
+])('the Dubbo lens reports the problem: %s', async (_name, code, text) => expect((await seen('dubbo', BROKEN.dubbo)).says[code]).toMatch(text));
 
 test.each([
   ['configurators', '10.0.3.17:20880', 'disabled=true&version=1.0.0', ['noProvider', 'disabled']],

@@ -1,4 +1,4 @@
-/** What holds for each lens, and for finding products. */
+/** Tests the properties that every lens must have, and product detection. */
 
 import { execFileSync } from 'node:child_process';
 import * as v from 'valibot';
@@ -30,19 +30,19 @@ test.each([
   'dubbo://h:1/a.B?token=SECRET&version=1',
   'dubbo://ann:SECRET@h:1/a.B?x=&default.token=SECRET',
   'dubbo://h:1/a.TokenService?methods=getToken&owner=a@b',
-])('of the name %s only secrets are masked', (url) => {
+])('only the secrets in the znode name %s are masked', (url) => {
   const path = `/dubbo/a.B/providers/${encodeURIComponent(url)}`;
   expect(pathWithoutSecrets(path)).toBe(path.replaceAll('SECRET', HIDDEN));
 });
 
-describe.each(IDS)('%s', (id) => {
-  test('finds nothing odd in a product that is well, and answers each question', async () => {
+describe.each(IDS)('the %s lens', (id) => {
+  test('finds no problem in a healthy tree, and answers every question', async () => {
     const { codes, certain, whole, answers } = await seen(id, WELL[id]);
     expect({ codes, certain, whole }).toEqual({ codes: [], certain: true, whole: true });
     expect(answers.map(({ answer }) => answer)).not.toContain('not known');
   });
 
-  test('never takes what it cannot see for trouble: any closed node, any bound, a file without ephemerals', async () => {
+  test('reports no false problem for an unreadable znode, an exhausted budget or a file without ephemerals', async () => {
     for (const closed of pathsOf(WELL[id]))
       expect(troubles(await reportOf(id, WELL[id], { denied: (path) => path === closed })), closed).toEqual([]);
     const needed = (await reportOf(id, WELL[id]))!.requests;
@@ -54,14 +54,14 @@ describe.each(IDS)('%s', (id) => {
     expect([ofFile?.product.lens, troubles(ofFile)]).toEqual([id, []]);
   });
 
-  test('links only to nodes that exist, and shows no secret', async () => {
+  test('links only to existing znodes, and shows no secret', async () => {
     const report = (await reportOf(id, BROKEN[id]))!;
     const links = [
       ...report.findings.flatMap(({ paths }) => paths),
       ...[...report.answers, ...report.tables.flatMap(({ rows }) => rows)].flatMap(({ path }) => path ?? []),
     ];
     expect(pathsOf(BROKEN[id])).toEqual(expect.arrayContaining(links));
-    // Dubbo has its token in the path itself.
+    // Dubbo stores its token in the path itself.
     expect(jsonLine(report).replace(/"\/dubbo\/[^"]*"/g, '')).not.toContain('not-for-all-eyes');
     for (const each of [report, (await reportOf(id, WELL[id]))!]) {
       expect(
@@ -70,7 +70,7 @@ describe.each(IDS)('%s', (id) => {
     }
   });
 
-  test('gives a whole report in both languages, whatever was edited or deleted by hand', async () => {
+  test('produces a valid report in both languages after random edits and deletions', async () => {
     const random = seededRandom(22);
     const pick = <T>(items: readonly T[]): T => items[below(random, items.length)]!;
     const junk = ['', 'null', '[]', '{}', '-1', '1e999', '"../\\u0000"', '[[{}]]', '{"__proto__":{"toString":1}}'];
@@ -90,7 +90,7 @@ describe.each(IDS)('%s', (id) => {
     }
   });
 
-  test('says what each of its nodes is', async () => {
+  test('explains each of its znodes', async () => {
     const reader = readerOf(BROKEN[id]);
     const products = await findUsual(reader, BUILT_IN);
     for (const path of pathsOf(BROKEN[id]).filter((each) => each !== '/' && each.startsWith(ROOTS[id]))) {
@@ -102,7 +102,7 @@ describe.each(IDS)('%s', (id) => {
   });
 });
 
-test('all products are found in one ensemble with few requests, and a plain tree costs a handful', async () => {
+test('detection finds all products in one ensemble with few requests, and needs four for a plain tree', async () => {
   const reader = readerOf(Object.assign({}, ...Object.values(WELL)) as Scene);
   expect(Object.fromEntries((await findUsual(reader, BUILT_IN)).map(({ lens, root }) => [lens, root]))).toEqual(ROOTS);
   expect(reader.requests).toBeLessThan(80);
@@ -113,7 +113,7 @@ test('all products are found in one ensemble with few requests, and a plain tree
   ]);
 });
 
-test('a tree that looks like a product and is none is not taken for one, from wherever one looks', async () => {
+test('a lookalike tree is not detected as a product from any starting path', async () => {
   expect(await findBelow(readerOf(LOOK_ALIKES), BUILT_IN, '/')).toEqual([]);
   expect(
     await findBelow(new Reader(sourceOf(LOOK_ALIKES, { hasEphemerals: false }), BOUNDS.search), BUILT_IN, '/'),
@@ -122,7 +122,7 @@ test('a tree that looks like a product and is none is not taken for one, from wh
     expect(await findAbove(readerOf(LOOK_ALIKES), BUILT_IN, path), path).toEqual([]);
 });
 
-test('names that fit, with values that may not be read, only look like it', async () => {
+test('matching names with unreadable values give only an uncertain detection', async () => {
   expect(await seen('kafka', WELL.kafka, { denied: (path) => path.startsWith('/kafka/') })).toMatchObject({
     certain: false,
     headline: 'Kafka',
@@ -131,7 +131,7 @@ test('names that fit, with values that may not be read, only look like it', asyn
 });
 
 test.each(['kafka', 'clickhouse', 'dubbo', 'solr', 'hdfs', 'hbase', 'patroni', 'helix'] as const)(
-  '%s is found as the root of a chroot or an export',
+  '%s is detected at the root of a chroot or an export',
   async (id) => {
     expect(await findUsual(readerOf(moved(WELL[id], ROOTS[id], '')), BUILT_IN)).toMatchObject([
       { lens: id, root: '/', certain: true },
@@ -139,7 +139,7 @@ test.each(['kafka', 'clickhouse', 'dubbo', 'solr', 'hdfs', 'hbase', 'patroni', '
   },
 );
 
-test('products at unusual paths are found by a search, beside a queue that is larger than its bound', async () => {
+test('a search finds products at unusual paths, even next to a queue that exceeds its budget', async () => {
   const scene = {
     ...many('/a/queue-', 3_000),
     ...under('/prod/eu', moved(WELL.kafka, '/kafka', '/bus')),
@@ -153,7 +153,7 @@ test('products at unusual paths are found by a search, beside a queue that is la
   expect([reader.requests, reader.unread > 0]).toEqual([BOUNDS.search.requests, true]);
 });
 
-test('of more partitions than its bound, Kafka reads those on missing brokers first', async () => {
+test('with more partitions than its budget, the Kafka lens reads those on missing brokers first', async () => {
   const scene = {
     ...BROKEN.kafka,
     ...topic(
@@ -164,11 +164,11 @@ test('of more partitions than its bound, Kafka reads those on missing brokers fi
   expect(troubles(await reportOf('kafka', scene, {}, { ...BOUNDS.first, requests: 100 }))).toContain('offline');
 });
 
-test('a tree made of logs alone is not judged', async () => {
+test('a tree rebuilt from logs alone is reported as partial, without other findings', async () => {
   expect(await seen('kafka', BROKEN.kafka, { isPartial: true })).toMatchObject({ codes: ['partial'], whole: false });
 });
 
-test('a reading ends when it is cancelled', async () => {
+test('a lens read rejects when it is cancelled', async () => {
   const abort = new AbortController();
   const denied = (path: string): boolean => (path.endsWith('/orders') && abort.abort()) ?? false;
   await expect(reportOf('kafka', WELL.kafka, { signal: abort.signal, denied })).rejects.toMatchObject({
@@ -176,7 +176,7 @@ test('a reading ends when it is cancelled', async () => {
   });
 });
 
-test.skipIf(process.platform === 'win32')('a name in a command stays one word', () => {
+test.skipIf(process.platform === 'win32')('a name in a suggested command is quoted as one argument', () => {
   for (const name of ["it's", 'a b', '$(echo x)', '{name}', '*', ''])
     expect(execFileSync('sh', ['-c', commandOf('printf [%s] {name}', { name })]).toString()).toBe(`[${name}]`);
   expect(commandOf('{a:id} {a:string}', { a: "x`'\\" })).toBe("`x\\`'\\\\` 'x`\\'\\\\'");

@@ -1,4 +1,4 @@
-/** The HDFS and YARN lenses on trees recorded from Hadoop, and on variations of them. */
+/** Tests the HDFS and YARN lenses on trees recorded from Hadoop, and on variations of them. */
 
 import { describe, expect, test } from 'vitest';
 import { MINUTE_MS } from '../../../src/features/lenses/core/kit/phrases.ts';
@@ -59,13 +59,13 @@ describe('HDFS', () => {
     expect((await seen('hdfs', moved)).codes).toEqual(['fencing']);
   });
 
-  test('fencing that ends before the last request of a reading is not reported', async () => {
+  test('fencing that ends before the last request of a read is not reported', async () => {
     const { scene } = recorded('hdfs-fencing');
     const finished = change(scene, CRUMB, { data: scene[LOCK]!.data });
     expect(await listProblemsDuringChange('hdfs', scene, finished)).toEqual([]);
   });
 
-  test('each nameservice is judged on its own', async () => {
+  test('each nameservice is assessed separately', async () => {
     expect((await seen('hdfs', BROKEN.hdfs)).findings).toMatchObject([
       { code: 'noSuccessor', paths: ['/hadoop-ha/lake'] },
       { code: 'noCandidate', paths: ['/hadoop-ha/new'] },
@@ -79,7 +79,7 @@ describe('YARN', () => {
   const CRUMB = '/yarn-leader-election/batch/ActiveBreadCrumb';
   const EPOCH = '/rmstore/ZKRMStateRoot/EpochNode';
   const healthy = recorded('yarn-healthy').scene;
-  /** The lock holder began to load the store this long ago, and the newest master key is from the day before. */
+  /** Returns a tree whose lock holder started to load the store `ms` ago, and whose newest master key is a day old. */
   const loadingFor = (ms: number): Scene => {
     const aged = Object.entries(healthy).map(([path, each]) => [path, { ...each, ageMs: 24 * 60 * MINUTE_MS }]);
     return change(change(Object.fromEntries(aged) as Scene, EPOCH, { unchangedMs: ms }), LOCK, { ageMs: ms });

@@ -1,4 +1,4 @@
-/** A leader's znode is missing for a moment during every planned handover. */
+/** A leader's znode is briefly missing during every planned handover, which a lens must not report as an outage. */
 
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';

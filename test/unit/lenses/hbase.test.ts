@@ -1,4 +1,4 @@
-/** The HBase lens on trees recorded from HBase, and on variations of them. */
+/** Tests the HBase lens on trees recorded from HBase, and on variations of them. */
 
 import { expect, test } from 'vitest';
 import { explainNode } from '../../../src/features/lenses/core/explain.ts';
@@ -46,7 +46,7 @@ test('a master that has only just started may not have published hbase:meta yet'
   expect((await seen('hbase', starting)).findings).toMatchObject([{ code: 'metaUnassigned', tone: 'note' }]);
 });
 
-test('servers are not judged while the cluster starts or stops', async () => {
+test('servers are not assessed while the cluster starts or stops', async () => {
   expect((await seen('hbase', without(healthy, '/hbase/running', '/hbase/rs/' + located.meta))).codes).toEqual([
     'notRunning',
   ]);
@@ -97,7 +97,7 @@ test.each<[string, Scene, string[]]>([
   ['an empty value, which HBase is about to write,', { [META]: node() }, []],
   ['a value without the magic', { [META]: node('host,16020,1') }, ['malformed']],
   ['a truncated value', { '/hbase/master': node(healthy['/hbase/master']!.data.subarray(0, 35)) }, ['malformed']],
-])('%s is not taken for a failure of HBase', async (_name, edit, problems) => {
+])('%s is not reported as an HBase failure', async (_name, edit, problems) => {
   expect(listProblems(await reportOf('hbase', { ...healthy, ...edit }))).toEqual(problems);
 });
 

@@ -1,4 +1,4 @@
-/** The Helix lens on recorded trees, and on variations of them that the product test does not cause. */
+/** Tests the Helix lens on recorded trees, and on variations that the product test does not produce. */
 
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
@@ -17,7 +17,7 @@ const toRecord = (mapFields: States, simpleFields = {}, listFields = {}) => ({
   listFields,
 });
 
-/** Adds a table as Pinot keeps it: a CUSTOMIZED resource whose segments are ONLINE or CONSUMING. */
+/** Adds a table as Pinot stores it: a CUSTOMIZED resource whose segments are ONLINE or CONSUMING. */
 function withTable(ideal: States, view: States, ageMs = HOUR_MS, fields = {}): Scene {
   const simple = { REBALANCE_MODE: 'CUSTOMIZED', STATE_MODEL_DEF_REF: 'Segment', ...fields };
   const states = { STATE_PRIORITY_LIST: ['ONLINE', 'CONSUMING', 'OFFLINE', 'DROPPED'] };
@@ -33,7 +33,7 @@ const segment = (...states: string[]): States => ({
   s0: Object.fromEntries(states.map((state, index) => [`node${index + 1}_7000`, state])),
 });
 
-// The API and the znodes are read one after the other, so only recordings of a cluster at rest can be compared.
+// The API and the znodes are read at different times, so only recordings of an idle cluster can be compared.
 test.each(['healthy', 'broken'])(
   'the replica states of helix-%s equal those of Helix’s admin API',
   async (scenario) => {
@@ -74,7 +74,7 @@ test.each([
   ['a failed only replica', withTable(segment('ONLINE'), segment('ERROR'), 5_000), ['noTopState', 'errorState']],
   ['no external view', withTable(segment('ONLINE'), {}, HOUR_MS, { EXTERNAL_VIEW_DISABLED: 'true' }), []],
   ['a job', withTable(segment('ONLINE'), {}, HOUR_MS, { STATE_MODEL_DEF_REF: 'Task' }), []],
-])('a table with %s', async (_name, scene, codes) => expect((await seen('helix', scene)).codes).toEqual(codes));
+])('a table with %s gives the expected findings', async (_name, scene, codes) => expect((await seen('helix', scene)).codes).toEqual(codes));
 
 test('the buckets of an external view are merged', async () => {
   const bucket = { [`${ROOT}/EXTERNALVIEW/clicks/clicks_p0-p9`]: node(toRecord(segment('ONLINE'))) };

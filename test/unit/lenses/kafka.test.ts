@@ -1,4 +1,4 @@
-/** The Kafka lens, on trees that Kafka 3.9 wrote and on variations of them. */
+/** Tests the Kafka lens on trees that Kafka 3.9 wrote, and on variations of them. */
 
 import { describe, expect, test } from 'vitest';
 import { MINUTE_MS } from '../../../src/features/lenses/core/kit/phrases.ts';
@@ -77,7 +77,7 @@ describe('restarts', () => {
     expect(await findProblems(without(load('healthy'), '/kafka/controller'))).toEqual(['noController']);
   });
 
-  test('a broker that starts during the reading is not reported as missing', async () => {
+  test('a broker that starts during the read is not reported as missing', async () => {
     expect(await listProblemsDuringChange('kafka', load('restarting'), load('healthy'))).toEqual([]);
   });
 
@@ -125,7 +125,7 @@ describe('topics', () => {
     expect(await findProblems(scene, LATER)).toEqual(['offline']);
   });
 
-  test('a topic whose deletion starts or ends during the reading is not offline', async () => {
+  test('a topic whose deletion starts or ends during the read is not offline', async () => {
     const deleting = { ...created, ...topic('t', [[[1], -1, [1]]]), '/kafka/admin/delete_topics/t': node() };
     expect(await listProblemsDuringChange('kafka', created, deleting)).toEqual([]);
     expect(await listProblemsDuringChange('kafka', created, WELL.kafka)).toEqual([]);

@@ -1,4 +1,4 @@
-/** People's own lenses, from the file to the report. */
+/** Tests custom lenses, from the lens file to the report. */
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -32,7 +32,7 @@ async function read(text: string, scene: Scene, root: string, options?: SceneOpt
 test.each([
   ['the manual', EXAMPLE],
   ['version 1', readFileSync('test/vectors/stored/b32e56d/lenses/canal.json', 'utf8')],
-])('the lens of %s gives its table, answer and finding', async (_name, text) => {
+])('the lens from %s produces its table, answer and finding', async (_name, text) => {
   expect(await read(text, CANAL, '/otter/canal')).toMatchObject({
     name: 'Canal',
     certain: true,
@@ -53,7 +53,7 @@ test.each([
   });
 });
 
-test('a value that contradicts refutes it; a file without ephemerals proves nobody dead', async () => {
+test('a mismatching value prevents detection, and a file without ephemerals reports no process as down', async () => {
   expect(
     await read(EXAMPLE, { ...CANAL, '/otter/canal/destinations/orders/running': node('yes') }, '/otter/canal'),
   ).toBeNull();
@@ -62,7 +62,7 @@ test('a value that contradicts refutes it; a file without ephemerals proves nobo
   ).toEqual(['uncertain', 'noEphemerals']);
 });
 
-test('values are unpacked and decoded, long numbers keep their digits, and secrets are masked', async () => {
+test('values are decompressed and decoded, large numbers keep their digits, and secrets are masked', async () => {
   const scene = {
     '/a/1': node(gzipSync('{"id":9007199254740993,"password":"x"}')),
     '/a/2': node(message('lake', 'nn1', 8020)),
@@ -97,9 +97,9 @@ test.each([
   ],
   [lensWith({ findings: [{ tone: 'note', title: 'x', path: 'a', where: 'not acl world' }] }), 'cannot ask for ACLs'],
   [lensWith({ findings: [{ tone: 'note', title: '{job}', path: 'a/{id}' }] }), 'findings[0] uses {job}'],
-])('a wrong file says where: %#', (text, problem) => expect(parseLensFile(text)).toContain(problem));
+])('an invalid lens file reports the location of the error (case %#)', (text, problem) => expect(parseLensFile(text)).toContain(problem));
 
-test('files count as editors save them, and a wrong one spoils no other', async () => {
+test('lens files load in common encodings, and an invalid file does not affect the others', async () => {
   const home = temporaryDirectory('lenses');
   onTestFinished(() => removeTemporaryDirectory(home));
   expect((await loadLenses(lensFolder(home))).own).toMatchObject({ names: [], problems: [] });

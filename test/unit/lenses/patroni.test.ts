@@ -1,4 +1,4 @@
-/** The Patroni lens on trees that Patroni wrote, and on variations of them. */
+/** Tests the Patroni lens on trees that Patroni wrote, and on variations of them. */
 
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
@@ -43,7 +43,7 @@ const synchronous = (settings: object, sync: object, unchangedMs?: number): Scen
   ...znode('sync', { leader: 'pg1', ...sync }, unchangedMs),
 });
 
-describe('recordings', () => {
+describe('the Patroni lens on recordings', () => {
   it.each(['healthy', 'scheduled', 'quorum', 'paused', 'lagging', 'stuck', 'behind', 'wiped'])(
     'lists the same members as patronictl list in the state "%s"',
     async (name) => {
@@ -150,7 +150,7 @@ describe('a member that is not running', () => {
     expect([codes, says[code]?.includes('reinit')]).toEqual([[code], advisesReinit]);
   });
 
-  it('is never erased if it is the leader, or if the leader is down too', async () => {
+  it('gets no reinit advice if it is the leader, or if the leader is down too', async () => {
     const failed = { state: 'start failed' };
     expect((await read(HEALTHY, member('pg1', failed))).says['notRunning']).not.toContain('reinit');
     expect(
@@ -204,7 +204,7 @@ describe('a cluster without a leader', () => {
     expect((await read(LEADERLESS, settings, member('pg2'))).says['nobodyFit']).toContain('check_timeline is on');
   });
 
-  it('is not advised to be removed while a stopped member may have data', async () => {
+  it('gets no advice to remove it while a stopped member may have data', async () => {
     const empty = member('pg2', { state: 'stopped', role: 'uninitialized' });
     const { findings } = await read(LEADERLESS, empty, member('pg3', { state: 'stopped' }));
     expect(findings).toMatchObject([{ code: 'waitsForBootstrap', confidence: 'inferred', steps: [{ command: null }] }]);

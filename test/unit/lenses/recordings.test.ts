@@ -16,7 +16,7 @@ const recordings = readdirSync(RECORDINGS_FOLDER)
     return expected === undefined ? [] : [{ name, scene, ...expected }];
   });
 
-it('every lens of another product has a healthy recording and one with a problem', () => {
+it('every lens for an external product has a healthy recording and one with a problem', () => {
   for (const { id } of BUILT_IN.filter((lens) => lens.id !== 'zookeeper')) {
     const hasProblems = recordings.filter(({ lens }) => lens === id).map(({ findings }) => findings.length > 0);
     expect(new Set(hasProblems), id).toEqual(new Set([false, true]));

@@ -1,4 +1,4 @@
-/** The Solr lens, on trees that Solr 9.10 wrote and on variations of them. */
+/** Tests the Solr lens on trees that Solr 9.10 wrote, and on variations of them. */
 
 import { describe, expect, test } from 'vitest';
 import { MINUTE_MS } from '../../../src/features/lenses/core/kit/phrases.ts';
@@ -80,7 +80,7 @@ describe('restarts', () => {
     ['may have queued its state update', update(500), []],
     ['has left no trace of a shutdown', candidate(1), ['noLeader', 'nodeGone']],
     ['waits for a stuck overseer', { ...candidate(2), ...update(2 * MINUTE_MS) }, ['noLeader', 'nodeGone']],
-  ])('a node with active replicas that %s is judged accordingly', async (_title, change, codes) => {
+  ])('a node with active replicas that %s gives the expected findings', async (_title, change, codes) => {
     expect(await findProblems({ ...stopping, ...change })).toEqual(codes);
   });
 
@@ -118,7 +118,7 @@ describe('restarts', () => {
     expect(await findProblems(withFollower('recovery_failed'))).toEqual(['notActive']);
   });
 
-  test('a node that starts during the reading is not reported as missing', async () => {
+  test('a node that starts during the read is not reported as missing', async () => {
     expect(await listProblemsDuringChange('solr', load('restarting'), load('healthy'))).toEqual([]);
   });
 

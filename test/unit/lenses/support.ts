@@ -18,7 +18,7 @@ export const reportOf = (
     ROOTS[id],
   );
 
-/** A report in English, with all words of each finding by its code. */
+/** Returns the report in English, with the full text of each finding under its code in `says`. */
 export async function seen(id: LensId, scene: Scene, options?: SceneOptions) {
   const report = reportJson((await reportOf(id, scene, options))!);
   const says = Object.fromEntries(

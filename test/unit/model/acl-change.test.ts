@@ -16,7 +16,7 @@ const BOB: SessionIdentities = {
 const OLD_SERVER: SessionIdentities = { own: [], reported: null };
 const SUPER: SessionIdentities = { own: [], reported: [{ scheme: 'super', id: '' }] };
 
-test('aclKey ignores the order and duplication of entries', () => {
+test('toCanonicalAclKey ignores the order and duplication of entries', () => {
   expect(aclKey(acl('sasl:a:r sasl:b:w'))).toBe(aclKey(acl('sasl:b:w sasl:a:r sasl:a:r')));
   expect(aclKey(acl('sasl:a:r'))).not.toBe(aclKey(acl('sasl:a:rw')));
 });

@@ -1,4 +1,4 @@
-/** Names of servers in a Kubernetes cluster. */
+/** Tests how server host names are mapped to Kubernetes pods and services. */
 
 import { expect, test } from 'vitest';
 import { clusterTargets } from '../../../src/core/model/cluster-names.ts';
@@ -15,7 +15,7 @@ test.each([
   ['::1', ''],
   ['localhost', ''],
   ['--all', ''],
-])('%s is: %s', (host, expected) => {
+])('the host %s maps to the targets "%s"', (host, expected) => {
   expect(
     clusterTargets(host)
       .map(({ kind, namespace, name }) => `${kind} ${namespace ?? ''}/${name}`)

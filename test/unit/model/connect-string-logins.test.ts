@@ -24,7 +24,7 @@ test.each(LOGINS)('%s is reported as a login, without its password', (text) => {
   expect(JSON.stringify(planImport(Buffer.from(file), [], undefined))).not.toContain('hunter2');
 });
 
-test('a password parameter is masked in a fault', () => {
+test('a password parameter is masked in the parse error', () => {
   const reading = readConnectString('host:2181?username=bob&password=hunter2');
   expect(reading).toMatchObject({ fault: { entry: 'host:2181?username=bob&password=***' } });
 });

@@ -1,4 +1,4 @@
-/** Connect strings as people type them. What they mean, and what is refused because it may mean two things. */
+/** Tests connect strings as users type them: how they are normalized, and which are rejected as ambiguous. */
 
 import { describe, expect, test } from 'vitest';
 import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
@@ -10,7 +10,7 @@ const textOf = (typed: string): string => {
   return reading.ok ? reading.text : reading.fault.what;
 };
 
-describe('read, in the words of every client', () => {
+describe('a typed connect string', () => {
   test.each([
     ['semicolons', 'a:1;b:2', 'a:1,b:2'],
     ['blanks', 'a:1 b:2\tc.example', 'a:1,b:2,c.example'],
@@ -33,12 +33,12 @@ describe('read, in the words of every client', () => {
     ['Chinese names', 'a/应用，一', 'a/应用，一'],
     ['a comma at the end', 'a:1/app,', 'a:1/app'],
     ['IPv6', '[::1]:1,[fe80::1%eth0]', '[::1]:1,[fe80::1%eth0]'],
-  ])('%s', (_what, typed, text) => {
+  ])('is normalized to the standard form when it has %s', (_what, typed, text) => {
     expect(textOf(typed)).toBe(text);
   });
 });
 
-describe('refused, with what to do', () => {
+describe('an invalid connect string', () => {
   test.each([
     ['a b', 'space'],
     ['please connect to zk.example', 'space'],
@@ -55,7 +55,7 @@ describe('refused, with what to do', () => {
     ['zk://', 'noServer'],
     ['""', 'required'],
     ['a'.repeat(CONNECT_STRING_MAX + 1), 'tooLong'],
-  ])('%j: %s', (typed, what) => {
+  ])('%j is rejected as %s, with advice', (typed, what) => {
     expect(textOf(typed)).toBe(what);
     const reading = readConnectString(typed);
     const problem = reading.ok ? '' : connectProblem(reading.fault);
@@ -69,7 +69,7 @@ const pick = <T>(random: Random, items: readonly T[]): T => items[below(random, 
 const listOf = <T>(random: Random, most: number, make: () => T): T[] =>
   Array.from({ length: 1 + below(random, most) }, make);
 
-test('servers and a chroot come back from every way of writing them', () => {
+test('servers and chroot are recovered from random combinations of separators and prefixes', () => {
   const random = seededRandom(7);
   for (let round = 0; round < 3_000; round++) {
     const hosts = [
@@ -92,7 +92,7 @@ test('servers and a chroot come back from every way of writing them', () => {
   }
 });
 
-test('whatever the text: it is refused for a reason, or its plain form means the same again', () => {
+test('random text is either rejected with a reason or normalized idempotently', () => {
   const random = seededRandom(11);
   const parts = [
     'a',
@@ -135,11 +135,11 @@ test('whatever the text: it is refused for a reason, or its plain form means the
   expect(read).toBeGreaterThan(rounds / 40);
 });
 
-test('a port that stands where a server belongs is no server', () => {
+test('a bare port number is not accepted as a server', () => {
   expect(readConnectString('127.0.0.1;2181')).toMatchObject({ ok: false, fault: { what: 'host', entry: '2181' } });
 });
 
-test('the longest texts are read or refused at once', () => {
+test('input of the maximum length is parsed or rejected quickly', () => {
   for (const part of ['a,', '/', ',', ' ', 'a:1 ', 'a/x,', '/,', '[', '::', 'zk://', '.', 'a-']) {
     const typed = `a:1${part.repeat(CONNECT_STRING_MAX)}`.slice(0, CONNECT_STRING_MAX - 1);
     const start = performance.now();

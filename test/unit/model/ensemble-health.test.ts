@@ -18,7 +18,10 @@ const ANSWERS: Readonly<Record<string, Answer>> = {
   '?': 'unknown',
 };
 
-/** Servers by a letter each: a role, or how they do not tell one; `L3` is a leader that counts three in sync, `xo` an observer. */
+/**
+ * Builds servers from one token each. The letter is a role or a probe outcome. `L3` is a leader that counts three
+ * servers in sync, and the suffix `o` marks an observer.
+ */
 function servers(text: string): ServerFact[] {
   return text.split(' ').map((word, index) => {
     const [letter = '', more] = word;
@@ -34,7 +37,7 @@ function servers(text: string): ServerFact[] {
   });
 }
 
-/** As many voters, then observers; those from the first on are the servers asked. */
+/** Builds a member list with the voters first, then the observers. Member N has the address `zkN`. */
 const members = (voters: number, observers = 0): MemberFact[] =>
   Array.from({ length: voters + observers }, (_, index) => ({
     id: BigInt(index + 1),
@@ -57,7 +60,7 @@ function judge(text: string, more: Partial<RoundFacts> = {}): string {
   ].join('; ');
 }
 
-describe('the health of an ensemble', () => {
+describe('ensemble health', () => {
   test.each([
     ['L F F', 'all 3/3 good'],
     ['L F x', 'last 2/3 warning; unreachable zk3'],
@@ -70,31 +73,31 @@ describe('the health of an ensemble', () => {
     ['L F F F x', 'stands 4/5 warning; unreachable zk5'],
     ['L F F x x', 'last 3/5 warning; unreachable zk4,zk5'],
     ['L F', 'brittle 2/2 good'],
-  ])('%s is %s', (text, expected) => {
+  ])('for %s is "%s"', (text, expected) => {
     expect(judge(text)).toBe(expected);
     expect(judge(text, { members: members(text.split(' ').length) })).toBe(expected);
   });
 
-  test('how many more may fail', () => {
+  test('reports how many more servers may fail', () => {
     const more = (text: string): number =>
       judgeHealth({ servers: servers(text), members: null, grouping: null, takesWrites: false, isLocal: false }).more;
     expect([more('L F F'), more('L F x'), more('L F F F F F x'), more('L F F F F F F')]).toEqual([1, 0, 2, 3]);
   });
 
-  test('one that cannot be reached from here is up when its leader counts it as in sync', () => {
+  test('counts an unreachable server as up if its leader counts it as in sync', () => {
     expect(judge('L3 F x')).toBe('all 3/3 warning; unseen zk3');
     expect(judge('L2 F x')).toBe('last 2/3 warning; unreachable zk3');
     expect(judge('L1 x x')).toBe('stopped 1/3 bad; unreachable zk2,zk3');
   });
 
-  test('a hung server is not up, although its leader counts it until syncLimit', () => {
+  test('counts a hung server as down, although its leader counts it until syncLimit', () => {
     expect(judge('L3 F h')).toBe('last 2/3 warning; hangs zk3');
-    // At maxClientCnxns a healthy server closes our connections.
+    // A healthy server closes our connections when it reaches maxClientCnxns.
     expect(judge('L3 F c')).toBe('all 3/3 warning; unseen zk3');
     expect(judge('L2 F c')).toBe('last 2/3 warning; closes zk3');
   });
 
-  test('without a member list, the leader shows that the connect string is incomplete', () => {
+  test('detects an incomplete connect string from the leader when there is no member list', () => {
     expect(judge('L3 F')).toBe('all 3/3 good');
     expect(judge('F F')).toBe('atLeast 2/3 good');
   });
@@ -111,25 +114,25 @@ describe('the health of an ensemble', () => {
     ['-', false, 'inferred'],
     ['m m m', true, 'unknown'],
     ['S', false, 'confirmed'],
-  ])('the verdict on %s, with a member list: %s, is %s', (text, hasMembers, expected) => {
+  ])('for %s (member list: %s) has the confidence %s', (text, hasMembers, expected) => {
     const facts = { servers: servers(text), grouping: null, takesWrites: false, isLocal: false };
     expect(judgeHealth({ ...facts, members: hasMembers ? members(3) : null }).confidence).toBe(expected);
   });
 
-  test('too few are reached, and they serve all the same: nobody says that the others are down', () => {
+  test('does not claim that unreachable servers are down while a reachable one is serving', () => {
     expect(judge('F x x')).toBe('seen 1/3 warning; unreachable zk2,zk3');
-    // On this machine there is no other side from which they could be reached.
+    // For a local ensemble, an unreachable server cannot be reachable from anywhere else.
     expect(judge('F x x', { isLocal: true })).toBe('stopped 1/3 bad; unreachable zk2,zk3');
   });
 
-  test('four-letter words that are not allowed tell that somebody is there, and no more', () => {
+  test('treats a refused four-letter command only as proof that the server runs', () => {
     expect(judge('m m m', { takesWrites: true })).toBe('mute 3/3 unknown');
     expect(judge('m m x', { takesWrites: true })).toBe('mute 2/3 warning; unreachable zk3');
     expect(judge('m m m')).toBe('mute 3/3 unknown');
     expect(judge('L3 m m')).toBe('all 3/3 good');
   });
 
-  test('one server alone', () => {
+  test('has separate verdicts for a single or standalone server', () => {
     expect(judge('S')).toBe('single 1/1 good');
     expect(judge('x')).toBe('singleDown 0/1 bad');
     expect(judge('h')).toBe('singleHangs 0/1 bad');
@@ -139,31 +142,31 @@ describe('the health of an ensemble', () => {
     expect(judge('S S S')).toBe('apart 3/3 bad');
   });
 
-  test('observers do not count, up or down', () => {
+  test('does not count observers towards the quorum', () => {
     const some = { members: members(3, 1) };
     expect(judge('L F F O', some)).toBe('all 3/3 good');
     expect(judge('L F F x', some)).toBe('all 3/3 warning; observers zk4');
     expect(judge('L F F xo')).toBe('all 3/3 warning; observers zk4');
     expect(judge('L3 F x -o', some)).toBe('all 3/3 warning; unseen zk3; outside zk4');
-    // With the majority its observers lose their leader too, and make up for nobody.
+    // Without a quorum, observers lose their leader too, and they cannot replace a voter.
     expect(judge('- x x -o')).toBe('stopped 1/3 bad; unreachable zk2,zk3');
     expect(judge('L F x O', some)).toBe('last 2/3 warning; unreachable zk3');
     expect(judge('L F x xo', some)).toBe('last 2/3 warning; observers zk4; unreachable zk3');
     expect(judge('L F x O')).toBe('last 2/3 warning; unreachable zk3');
-    // Which address is whose was not told: where every voter is seen, it is the observer that is missing.
+    // The members cannot be matched to addresses here. All voters are seen, so the missing server must be the observer.
     const unnamed = members(3, 1).map((member) => ({ ...member, server: null }));
     expect(judge('L x F F', { members: unnamed })).toBe('all 3/3 warning; observers zk2');
   });
 
-  test('a server that answers and belongs to no quorum', () => {
+  test('reports a server that responds but is outside the quorum', () => {
     expect(judge('L F -')).toBe('last 2/3 warning; outside zk3');
     expect(judge('L F R')).toBe('last 2/3 warning; outside zk3');
     expect(judge('L F S', { members: members(3) })).toBe('last 2/3 warning; outside zk3');
-    // Its leader counts it a moment before it serves.
+    // The leader counts a follower shortly before the follower starts serving.
     expect(judge('L3 F -')).toBe('last 2/3 warning; outside zk3');
   });
 
-  test('members that the connection does not name', () => {
+  test('accounts for members that are not in the connect string', () => {
     expect(judge('F', { members: members(3) })).toBe('atLeast 2/3 good');
     expect(judge('L3', { members: members(3) })).toBe('all 3/3 good');
     expect(judge('L2', { members: members(3) })).toBe('last 2/3 warning');
@@ -171,7 +174,7 @@ describe('the health of an ensemble', () => {
     expect(judge('F')).toBe('member 1/1 unknown');
   });
 
-  test('weights and groups decide where the configuration names them', () => {
+  test('uses weights and groups when the configuration has them', () => {
     const weights = (...all: number[]) => new Map(all.map((weight, index) => [BigInt(index + 1), BigInt(weight)]));
     const one = { members: members(3), grouping: { groups: new Map([[1n, [1n, 2n, 3n]]]), weights: weights(3, 1, 1) } };
     expect(judge('L F F', one)).toBe('brittle 3/3 good');
@@ -179,7 +182,7 @@ describe('the health of an ensemble', () => {
     expect(judge('x - -', one)).toBe('stopped 2/3 bad; unreachable zk1');
     const unnamed = { ...one, members: members(3).map((member) => ({ ...member, server: null })) };
     expect(judge('L F x', unnamed)).toBe('uneven 2/3 warning; unreachable zk3');
-    // Three groups of three: one group and one server of each other may be gone.
+    // With three groups of three, one whole group and one server of each other group may fail.
     const nine = {
       members: members(9),
       grouping: {

@@ -5,7 +5,7 @@ import { changedLines } from '../../../src/core/model/line-diff.ts';
 const createLines = (length: number, line: (index: number) => string): string[] =>
   Array.from({ length }, (_, index) => line(index));
 
-describe('changedLines', () => {
+describe('findChangedLines', () => {
   it('finds a few scattered edits in a long text', () => {
     const before = createLines(5_000, (index) => `key${index}=1`);
     const after = before.with(7, 'edited').with(4_990, 'edited').toSpliced(2_500, 0, 'inserted');

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { below, seededRandom } from '../../../src/core/base/random.ts';
 import { harmless, oneLine, readVisible, visible } from '../../../src/core/model/visible-text.ts';
 
-describe('a name as it is shown', () => {
+describe('escapeForDisplay', () => {
   test.each([
     ['/ab c %2F/名前/שלום/é', '/ab c %2F/名前/שלום/é'],
     ['/\u202egpj.exe', '/\\u202egpj.exe'],
@@ -13,12 +13,12 @@ describe('a name as it is shown', () => {
     ['C:\\users\\u1', 'C:\\users\\u1'],
     ['/\\u202egpj.exe', '/\\u005cu202egpj.exe'],
     ['\u{e0041}\ud83d', '\\udb40\\udc41\\ud83d'],
-  ])('%j is %s', (name, shown) => {
+  ])('escapes %j as %s', (name, shown) => {
     expect(visible(name)).toBe(shown);
     expect(readVisible(shown)).toBe(name);
   });
 
-  test('is read back to the letter, and no two look the same', () => {
+  test('round-trips random names, and never maps two names to the same text', () => {
     const random = seededRandom(7);
     const parts = [
       '\\',
@@ -48,25 +48,25 @@ describe('a name as it is shown', () => {
     expect(wrong).toEqual([]);
   });
 
-  test('other numbers that people type stay as they are', () => {
+  test('is reversed without touching other escape sequences that a user types', () => {
     expect(readVisible('/\\u0041\\u20/\\n')).toBe('/\\u0041\\u20/\\n');
   });
 });
 
-describe('a message', () => {
-  test('steers no terminal, and turns no words; its lines and pictures stay', () => {
+describe('an escaped message', () => {
+  test('has no terminal controls or bidi overrides, but keeps its line breaks and emoji', () => {
     expect(harmless('a\tb\n\u001b[31mred\r\u009b \u2066x\u2069 👩‍🚀 ❤️')).toBe(
       'a\tb\n\\u001b[31mred\\u000d\\u009b \\u2066x\\u2069 👩‍🚀 ❤️',
     );
     expect(harmless(visible('\u202ea'))).toBe(visible('\u202ea'));
   });
 
-  test('of JSON means the same', () => {
+  test('parses to the same value if it is JSON', () => {
     const line = { path: '/\u202e\u0085\u2028', message: 'a\nb' };
     expect(JSON.parse(harmless(JSON.stringify(line)))).toStrictEqual(line);
   });
 
-  test('among lines of ours has one line', () => {
+  test('can be joined into a single line', () => {
     expect(oneLine('a\n  b\r\nc')).toBe('a | b | c');
   });
 });

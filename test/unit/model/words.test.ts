@@ -26,7 +26,7 @@ import { eventName } from '../../../src/core/model/watch.ts';
 import { counterOf, epochOf, formatId, makeZxid, parseId } from '../../../src/core/model/zxid.ts';
 
 describe('ACLs', () => {
-  test('permission letters', () => {
+  test('round-trip their permission letters', () => {
     expect(formatPerms(Perms.ALL)).toBe('cdrwa');
     expect(formatPerms(0)).toBe('');
     for (let perms = 0; perms < 32; perms++) expect(parsePerms(formatPerms(perms))).toBe(perms);
@@ -40,13 +40,13 @@ describe('ACLs', () => {
     'ip:2001:db8::1/64:rw',
     'auth::a',
     'x509:CN=a,O=b:',
-  ])('%s there and back', (text) => expect(formatAcl(parseAcl(text)!)).toBe(text));
+  ])('round-trip %s', (text) => expect(formatAcl(parseAcl(text)!)).toBe(text));
 
-  test.each(['', 'world', 'world:anyone', ':x:r', 'world:anyone:q'])('%j is no ACL', (text) =>
+  test.each(['', 'world', 'world:anyone', ':x:r', 'world:anyone:q'])('reject %j', (text) =>
     expect(parseAcl(text)).toBeNull(),
   );
 
-  test('lists are equal in order', () => {
+  test('are equal only with the same entries in the same order', () => {
     const a = parseAcl('world:anyone:r')!;
     const b = parseAcl('ip:::1:r')!;
     expect(equalAcls([a, b], [a, { ...b }])).toBe(true);
@@ -56,7 +56,7 @@ describe('ACLs', () => {
 });
 
 describe('create modes and owners', () => {
-  test('what each flag means', () => {
+  test('classify each create flag correctly', () => {
     const rows = Object.values(CreateMode).map((mode) => [
       mode,
       isSequential(mode),
@@ -76,7 +76,7 @@ describe('create modes and owners', () => {
     expect([-1, 7, 1.5, 0, 6].map(isCreateMode)).toEqual([false, false, false, true, true]);
   });
 
-  test('stored owners (EphemeralType)', () => {
+  test('decode stored owners like EphemeralType', () => {
     expect(ownerKind(0n, true)).toBe('none');
     expect(ownerKind(CONTAINER_OWNER, true)).toBe('container');
     for (const ttl of [1n, 60_000n, TTL_MS_MAX]) {
@@ -89,14 +89,14 @@ describe('create modes and owners', () => {
   });
 });
 
-describe('ids', () => {
-  test('epoch and counter', () => {
+describe('zxids and session ids', () => {
+  test('split into epoch and counter', () => {
     expect([epochOf(0x5_0000_000cn), counterOf(0x5_0000_000cn)]).toEqual([5, 12]);
     expect(makeZxid(5, 12)).toBe(0x5_0000_000cn);
     expect([epochOf(makeZxid(0xffff_ffff, 0xffff_ffff)), counterOf(-1n)]).toEqual([0xffff_ffff, 0xffff_ffff]);
   });
 
-  test('hex there and back, as the tools print it', () => {
+  test('round-trip through the hex format of Apache\'s tools', () => {
     expect(formatId(0x1000_0113_c830_000n)).toBe('0x10000113c830000');
     expect(formatId(-1n)).toBe('0xffffffffffffffff');
     for (const id of [0n, 1n, -1n, 2n ** 63n - 1n, -(2n ** 63n)]) expect(parseId(formatId(id))).toBe(id);
@@ -106,7 +106,7 @@ describe('ids', () => {
 });
 
 describe('errors', () => {
-  test('codes of KeeperException', () => {
+  test('have the codes of KeeperException', () => {
     expect(ErrorCode).toMatchObject({
       SystemError: -1,
       RuntimeInconsistency: -2,
@@ -137,7 +137,7 @@ describe('errors', () => {
     expect(Object.values(ErrorCode).every((code) => errorText(code).length > 5)).toBe(true);
   });
 
-  test('each says its kind and whether a retry is safe', () => {
+  test('report their kind and whether a retry is safe', () => {
     const errors = [
       new KeeperError(-101, '/a'),
       new UsageError('BadPath', 'x'),
@@ -161,7 +161,7 @@ describe('errors', () => {
   });
 });
 
-test('event names', () => {
+test('watch event types have Apache\'s names, with a fallback for unknown types', () => {
   expect([-1, 1, 2, 3, 4, 5, 6, 7, 99].map(eventName)).toEqual([
     'None',
     'NodeCreated',

@@ -11,7 +11,7 @@ import {
   splitSequence,
 } from '../../../src/core/model/zpath.ts';
 
-describe('path rules (PathUtils)', () => {
+describe('path validation (PathUtils)', () => {
   test.each([
     '/',
     '/a',
@@ -26,7 +26,7 @@ describe('path rules (PathUtils)', () => {
     '/\ud7ff',
     '/\uf900',
     '/\uffef',
-  ])('%j is a path', (path) => expect(pathProblem(path)).toBeNull());
+  ])('accepts %j', (path) => expect(pathProblem(path)).toBeNull());
 
   test.each([
     ['', 'empty'],
@@ -49,9 +49,9 @@ describe('path rules (PathUtils)', () => {
     ['/\uf8ff', 'U+F8FF'],
     ['/\ufff0', 'U+FFF0'],
     ['/\uffff', 'U+FFFF'],
-  ])('%j is none: %s', (path, reason) => expect(pathProblem(path)).toContain(reason));
+  ])('rejects %j with "%s"', (path, reason) => expect(pathProblem(path)).toContain(reason));
 
-  test('a sequential path is judged with its suffix in place', () => {
+  test('checks a sequential path with its suffix appended', () => {
     expect(createPathProblem('/a/', true)).toBeNull();
     expect(createPathProblem('/', true)).toBeNull();
     expect(createPathProblem('/a/', false)).not.toBeNull();
@@ -60,7 +60,7 @@ describe('path rules (PathUtils)', () => {
   });
 });
 
-test('parents, names, children, lineage', () => {
+test('the path helpers return parents, names, joined paths, ancestors and subtree membership', () => {
   expect([parentPath('/a/b'), parentPath('/a'), parentPath('/')]).toEqual(['/a', '/', null]);
   expect([nodeName('/a/b'), nodeName('/a'), nodeName('/')]).toEqual(['b', 'a', '']);
   expect([joinPath('/', 'a'), joinPath('/a', 'b')]).toEqual(['/a', '/a/b']);
@@ -72,17 +72,17 @@ test('parents, names, children, lineage', () => {
   expect(isWithin('/x', '/')).toBe(true);
 });
 
-describe('sequence numbers', () => {
-  test.each([0, 1, 42, 2_147_483_647, -2_147_483_648, -999_999_999, -5])('%d there and back', (sequence) => {
+describe('sequence suffixes', () => {
+  test.each([0, 1, 42, 2_147_483_647, -2_147_483_648, -999_999_999, -5])('round-trip %d', (sequence) => {
     expect(splitSequence(`lock-${formatSequence(sequence)}`)).toEqual({ prefix: 'lock-', sequence });
   });
 
-  test('printed as %010d is', () => {
+  test('are formatted like %010d', () => {
     expect([0, 12, 2_147_483_647].map(formatSequence)).toEqual(['0000000000', '0000000012', '2147483647']);
     expect([-5, -2_147_483_648].map(formatSequence)).toEqual(['-000000005', '-2147483648']);
   });
 
-  test('ten digits behind a dash are a positive number: the dash belongs to the prefix far more often', () => {
+  test('of ten digits after a dash are positive, because the dash usually belongs to the prefix', () => {
     expect(splitSequence('lock-2147483647')).toEqual({ prefix: 'lock-', sequence: 2_147_483_647 });
   });
 
@@ -93,8 +93,8 @@ describe('sequence numbers', () => {
     ['x-12345678', null],
     ['0000000007', { prefix: '', sequence: 7 }],
     ['a00000000012', { prefix: 'a0', sequence: 12 }],
-    // No counter has this value: the digits are a part of the name.
+    // These numbers exceed the counter's range, so the digits are part of the name.
     ['n9999999999', null],
     ['n-2147483649', null],
-  ])('%s', (name, parts) => expect(splitSequence(name)).toEqual(parts));
+  ])('are split correctly from %s', (name, parts) => expect(splitSequence(name)).toEqual(parts));
 });

@@ -1,4 +1,4 @@
-/** The usual rules on simulated servers: which alarms come, after how long, in what words. */
+/** Tests the default alert rules on simulated servers: which alerts fire, when, and with which text. */
 
 import { expect, test } from 'vitest';
 import { valueOf } from '../../../src/features/health/core/metrics.ts';
@@ -11,7 +11,7 @@ import { simulatedMonitor, SimulatedServers } from '../../support/monitoring/sim
 async function scene(count = 3) {
   const servers = new SimulatedServers(count);
   const simulated = simulatedMonitor(servers);
-  /** What people are told within so many seconds, each with the second in which. */
+  /** Polls for `seconds` and returns the alert notifications, each prefixed with its time in seconds. */
   async function told(seconds: number, step = 5): Promise<string[]> {
     const lines: string[] = [];
     for (let second = step; second <= seconds; second += step) {
@@ -24,7 +24,7 @@ async function scene(count = 3) {
   return { ...simulated, servers, told, set: (id: number, changes: object) => Object.assign(servers.at(id), changes) };
 }
 
-test('a leader that is killed is an election at once, and an alarm after a minute', async () => {
+test('a killed leader gives an election event immediately, and an alert after a minute', async () => {
   const { servers, told, read, set } = await scene();
   set(3, { state: 'down' });
   servers.elect(2);
@@ -39,7 +39,7 @@ test('a leader that is killed is an election at once, and an alarm after a minut
   expect(await told(60)).toEqual(['20 resolved: zk-3:2181 is down']);
 });
 
-test('a lost majority is one event, each time', async () => {
+test('each loss of the quorum is one event', async () => {
   const { servers, read, set } = await scene();
   const kinds = async (): Promise<string[]> => (await read(2_000)).events.map(({ kind }) => kind);
   set(1, { state: 'down' });
@@ -64,13 +64,13 @@ test.each([
   [{ figures: { digest_mismatches_count: 1 } }, '5 firing: zk-1:2181 reports damaged data or a fatal error'],
   [{ figures: { open_file_descriptor_count: 4_000 } }, '65 firing: zk-1:2181 uses 98% of its file descriptors'],
   [{ figures: { stale_sessions_expired: 80 } }, '5 firing: 80 sessions expired in 15 minutes'],
-])('%j is one alarm', async (changes, alarm) => {
+])('the server condition %j fires exactly one alert', async (changes, alarm) => {
   const { told, set } = await scene();
   set(1, changes);
   expect(await told(600)).toEqual([alarm]);
 });
 
-test('where only srvr is allowed a slow disk shows as latency; mntr is asked again after a restart', async () => {
+test('with only srvr allowed, a slow disk shows as latency, and mntr is retried after a restart', async () => {
   const { servers, told, set, monitor } = await scene();
   servers.allowed = ['srvr'];
   set(3, { fsyncMs: 400, latencyMs: 500 });
@@ -81,7 +81,7 @@ test('where only srvr is allowed a slow disk shows as latency; mntr is asked aga
   expect(monitor.withoutFigures).toEqual(['zk-2:2181', 'zk-3:2181']);
 });
 
-test('a node that grows is an alarm, one large write is none', async () => {
+test('a growing znode fires an alert, but a single large write does not', async () => {
   const { told, set } = await scene();
   set(3, { figures: { max_client_response_size: 780_000, last_client_response_size: 780_000 } });
   expect(await told(1_200)).toEqual([]);
@@ -91,7 +91,7 @@ test('a node that grows is an alarm, one large write is none', async () => {
   expect(await told(60)).toEqual(['5 firing: A write or reply has reached 85% of jute.maxbuffer']);
 });
 
-test('a day with a rolling restart, snapshots and a nightly batch has no alarm', async () => {
+test('a day with a rolling restart, snapshots and a nightly batch fires no alert', async () => {
   const { servers, told, set } = await scene(5);
   const lines: string[] = [];
   const during = async (seconds: number, changes: object): Promise<void> => {
@@ -112,7 +112,7 @@ test('a day with a rolling restart, snapshots and a nightly batch has no alarm',
   expect(lines).toEqual([]);
 }, 120_000);
 
-test('an error that a server got over ends, and the next one is told', async () => {
+test('an error alert resolves after the server recovers, and the next error fires again', async () => {
   const { told, set } = await scene();
   for (const count of [1, 2]) {
     set(1, { figures: { unrecoverable_error_count: count } });
@@ -120,14 +120,14 @@ test('an error that a server got over ends, and the next one is told', async () 
   }
 });
 
-test('the slow disk of a leader explains the latency of its followers', async () => {
+test('a leader\'s slow disk suppresses the latency alerts of its followers', async () => {
   const { told, set } = await scene();
   set(3, { fsyncMs: 300 });
   set(1, { latencyMs: 300 });
   expect(await told(300)).toEqual(['125 firing: zk-3:2181 writes slowly to its disk']);
 });
 
-test('a lost majority is told in seconds, without blame for the server that is left', async () => {
+test('a lost quorum fires within seconds, without an alert for the remaining server', async () => {
   const { told, set } = await scene();
   ['looking', 'down', 'down'].forEach((state, index) => set(index + 1, { state }));
   expect(await told(300)).toEqual([
@@ -137,7 +137,7 @@ test('a lost majority is told in seconds, without blame for the server that is l
   ]);
 });
 
-test('a server without a leader that is asked alone is said to run', async () => {
+test('the alert for a single leaderless server says that it is running', async () => {
   const { read, set } = await scene(1);
   set(1, { state: 'looking' });
   await read(5_000);
@@ -146,7 +146,7 @@ test('a server without a leader that is asked alone is said to run', async () =>
   ]);
 });
 
-test('what cannot be seen is not over', async () => {
+test('an alert does not resolve while its server is unreachable', async () => {
   const { told, set } = await scene();
   set(1, { fsyncMs: 400 });
   await told(130);
@@ -156,7 +156,7 @@ test('what cannot be seen is not over', async () => {
   expect(await told(1_800)).toEqual(['65 firing: No server answers']);
 });
 
-test('a local ensemble that was stopped is no alarm, and ends those that it had', async () => {
+test('a stopped local ensemble fires no alert and resolves its existing ones', async () => {
   const { told, set, target, monitor } = await scene();
   set(1, { state: 'down' });
   await told(70);
@@ -168,7 +168,7 @@ test('a local ensemble that was stopped is no alarm, and ends those that it had'
   expect(await told(600)).toEqual(['65 firing: No server answers']);
 });
 
-test('a machine that slept has a gap, no rate over it, and begins its durations anew', async () => {
+test('after the machine sleeps, the history has a gap, no rate spans it, and alert durations restart', async () => {
   const { told, set, read } = await scene();
   set(1, { state: 'down' });
   await told(10);
@@ -179,7 +179,7 @@ test('a machine that slept has a gap, no rate over it, and begins its durations 
   expect([news, sample.joined, valueOf(sample, 'zk-2:2181', 'requests')]).toEqual([[], false, NaN]);
 });
 
-test('a silenced alarm that comes back is told when the silence ends; one whose rule is off ends', async () => {
+test('a silenced alert that recurs fires when the silence ends, and disabling its rule resolves it', async () => {
   const { told, set, monitor, clock } = await scene();
   set(1, { state: 'down' });
   await told(70);
@@ -192,7 +192,7 @@ test('a silenced alarm that comes back is told when the silence ends; one whose 
   expect(await told(10)).toEqual(['5 resolved: zk-1:2181 is down']);
 });
 
-test('mntr is understood under the names of the Prometheus provider', () => {
+test('mntr metrics are recognised under the names of the Prometheus provider', () => {
   const told = new Map([
     ['fsynctime_sum', 1626],
     ['fsynctime_count', 329],

@@ -1,4 +1,4 @@
-/** The evidence rule in Health: a check passes only if it examined something, and a guess is labelled. */
+/** Tests that a health check passes only if it examined something, and that an inferred result is labelled as such. */
 
 import { describe, expect, test } from 'vitest';
 import { ANYONE, Perms, READ_ACL } from '../../../src/core/model/acl.ts';
@@ -30,19 +30,19 @@ describe('servers with different znode counts', () => {
       servers.at(2).nodes = 19_999;
     });
 
-  test('fail the check-up at the same zxid, with only srvr allowed', async () => {
+  test('fail the health check at the same zxid, with only srvr allowed', async () => {
     const { results, text } = await simulateCheckup(diverged());
     expect(results).toMatchObject({ consistency: 'wrong', errors: 'unknown untold mntr' });
     expect(text).toContain('At zxid 0x100000001 their znode counts are 20000 (zk-1:2181), 19999 (zk-2:2181)');
   });
 
-  test('are only inferred to have diverged if there were writes between the readings', async () => {
+  test('are only inferred to have diverged if there were writes between the polls', async () => {
     const servers = diverged();
     const between = (): void => servers.all.forEach((server) => server.counter++);
     expect((await simulateCheckup(servers, { between })).results['consistency']).toBe('wrong inferred');
   });
 
-  test('are unknown if one reading shows it, or if the zxids differ', async () => {
+  test('are unknown if only one poll shows the difference, or if the zxids differ', async () => {
     const once = createServers();
     const between = (): void => void once.at(2).nodes++;
     expect((await simulateCheckup(once, { between })).results['consistency']).toBe('unknown zxid');
@@ -51,7 +51,7 @@ describe('servers with different znode counts', () => {
     expect((await simulateCheckup(busy)).results['consistency']).toBe('unknown zxid');
   });
 
-  test('raise an alarm that lasts while writes prevent a comparison, and ends when the counts agree', async () => {
+  test('fire an alert that lasts while writes prevent a comparison, and resolves when the counts agree', async () => {
     const servers = diverged();
     const { read } = simulatedMonitor(servers);
     const next = async (): Promise<string[]> =>
@@ -89,7 +89,7 @@ describe('a reply that cannot be parsed', () => {
   });
 });
 
-test('a server that closes connections is not called hung', async () => {
+test('a server that closes connections is not reported as hung', async () => {
   const { text } = await simulateCheckup(createServers((each) => (each.at(2).answers = { srvr: '' })));
   expect(text).toContain('zk-2:2181 closes connections without a reply [inferred]');
 });
@@ -120,7 +120,7 @@ test('cons of one port does not show that no client is near its limit on the oth
   expect((await simulateCheckup(servers)).results['clients']).toBe('unknown otherPort');
 });
 
-test('ZooKeeper 3.4 is told which release each check needs, and is not sent dirs', async () => {
+test('on ZooKeeper 3.4, each unavailable check names the release it needs, and dirs is not sent', async () => {
   const servers = createServers(({ all }) =>
     all.forEach((server, index) => {
       const srvr = `Zookeeper version: 3.4.14-x\nZxid: 0x100000001\nMode: ${index === 2 ? 'leader' : 'follower'}\nNode count: 4\n`;
@@ -143,7 +143,7 @@ test('ZooKeeper 3.4 is told which release each check needs, and is not sent dirs
   expect(monitor.unmeasured).toEqual(['errors', 'fsync', 'expired', 'descriptors', 'memory', 'disk']);
 });
 
-test.each(['3.4.14', '3.5.10'])('a standalone %s server that allows mntr is not told to allow it', async (version) => {
+test.each(['3.4.14', '3.5.10'])('a standalone %s server that allows mntr gets no advice to allow it', async (version) => {
   const srvr = `Zookeeper version: ${version}-x\nZxid: 0x1\nMode: standalone\nNode count: 4\n`;
   const servers = createServers((each) => (each.at(1).answers = { srvr, mntr: 'zk_watch_count\t1\n' }));
   const { results } = await simulateCheckup(servers, { listed: [1], config: '' });
@@ -169,7 +169,7 @@ test('no advice says to restart one server, resynchronise it or purge its files'
   expect(risky).toEqual([]);
 });
 
-test('an alarm that an older release stored opens as inferred', async () => {
+test('an alert stored by an older release is loaded as inferred', async () => {
   const folder = memoryLogs();
   const finding = { code: 'down', tone: 'wrong', facts: {}, paths: [], servers: ['a:1'] };
   await folder.log('k.events.0.v1.jsonl').append([JSON.stringify({ kind: 'firing', atMs: 5, finding })]);

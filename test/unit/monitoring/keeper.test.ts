@@ -1,4 +1,4 @@
-/** Health on simulated ClickHouse Keeper servers, whose replies follow Keeper's FourLetterCommand.cpp. */
+/** Tests Health on simulated ClickHouse Keeper servers, whose replies follow Keeper's FourLetterCommand.cpp. */
 
 import { expect, test } from 'vitest';
 import { findingText } from '../../../src/features/health/core/messages/wording.ts';
@@ -15,7 +15,7 @@ function becomeKeeper(servers: SimulatedServers, overrides: Record<string, strin
   servers.all.forEach((server, index) => {
     const leads = index + 1 === servers.leader;
     server.answers = {
-      // The zxid is beyond 32 bits, where ZooKeeper would have an epoch.
+      // The zxid extends into the upper 32 bits, where ZooKeeper would store an epoch.
       srvr: `ClickHouse Keeper version: v24.1.1.2048-stable-5a024dfc\nLatency min/avg/max: 0/1/9\nReceived: 9\nSent: 9\nConnections: 1\nOutstanding: 0\nZxid: ${2 ** 32 - 2 + index * 500}\nMode: ${leads ? 'leader' : 'follower'}\nNode count: 40\n`,
       mntr: `zk_watch_count\t1\nzk_approximate_data_size\t723\nzk_open_file_descriptor_count\t310\nzk_max_file_descriptor_count\t10240\n${leads ? 'zk_synced_followers\t2\n' : ''}`,
       lgif: 'last_log_idx\t101\nlast_committed_log_idx\t100\nleader_committed_log_idx\t101\n',
@@ -27,7 +27,7 @@ function becomeKeeper(servers: SimulatedServers, overrides: Record<string, strin
   return servers;
 }
 
-test('a healthy Keeper gets no ZooKeeper-only check, and only commands that read', async () => {
+test('a healthy Keeper gets no ZooKeeper-only check, and only read-only commands', async () => {
   const { results, sent, text } = await simulateCheckup(becomeKeeper(new SimulatedServers()), scene);
   const fine = 'leader down lag latency outstanding descriptors nodes data watches voters hosts settings listed words';
   expect(results).toEqual({
@@ -87,7 +87,7 @@ test('a learner in /keeper/config has no vote, and its priority is not a port', 
 });
 
 test.each(['old', 'new'] as const)(
-  'the check-up of the %s Keeper stand-in keeps its connection, and finds a stopped member',
+  'the health check of the fake %s Keeper keeps its connection, and finds a stopped member',
   async (release) => {
     await using keeper = await startKeeper(release, { servers: 3 });
     const healthy = { leader: 'fine', down: 'fine', lag: 'fine', voters: 'fine', settings: 'fine', acl: 'risky' };

@@ -17,8 +17,8 @@ import { memoryLogs } from '../services/memory-logs.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
-describe('rules', () => {
-  test('are read as people save them', () => {
+describe('alert rules', () => {
+  test('are parsed regardless of encoding, case, whitespace and comments', () => {
     const text =
       '\ufeff# ours\r\n  Latency>1.5s FOR 5min # slow\r\n\r\nIN "/a b/" at least 2 nodes\r\nbelow /c never value "# for 1 h"\r\nprobe\r\n';
     const { rules, problems } = parseRulesFile(Buffer.from(text, 'utf16le'));
@@ -48,11 +48,11 @@ describe('rules', () => {
     ['webhook https://chat.example slack', 'webhookFormat'],
     ['webhook https://chat.example wecom secret abc', 'webhookFormat'],
     ['version 3', 'version'],
-  ])('%s is refused with its line', (line, expected) => {
+  ])('reject %s with its line number', (line, expected) => {
     expect(parseRules(`\n${line}`)).toEqual({ rules: DEFAULT_RULES, problems: [{ line: 2, expected }] });
   });
 
-  test('come back the same from their file and their dialog', () => {
+  test('round-trip through the file format and the dialog form', () => {
     const random = seededRandom(21);
     for (let turn = 0; turn < 100; turn++) {
       const settings = RULE_NAMES.map((name) => {
@@ -73,20 +73,20 @@ describe('rules', () => {
     }
   });
 
-  test('stand in the manual as they are', () => {
+  test('have their defaults listed in the manual', () => {
     const manual = readFileSync(join(ROOT, 'docs/alarm-rules.md'), 'utf8');
     for (const line of formatRules(DEFAULT_RULES, true).trim().split('\n').slice(1))
       expect(manual).toContain(`\`${line}\``);
   });
 });
 
-test('releases compare by their numbers', () => {
+test('security advisories are matched by numeric version', () => {
   expect(
     ['3.4.9', '3.4.14', '3.8.4', '3.8.6', '3.9.5', '3.10.0'].map((release) => knownFaults(release)?.faults.length),
   ).toEqual([4, 1, 12, 10, 10, undefined]);
 });
 
-describe('history', () => {
+describe('the health history', () => {
   const START_MS = 20_000 * DAY;
   const sample = (afterMs: number, value: number, joined = true, server = 'a:1'): Sample => ({
     atMs: START_MS + afterMs,
@@ -98,7 +98,7 @@ describe('history', () => {
   });
   const whole = (timeline: Timeline, pointsMax = 100_000) => timeline.span(START_MS, START_MS + 50 * DAY, pointsMax);
 
-  test('is bounded, and thinning keeps peaks and sums', () => {
+  test('is bounded, and downsampling keeps peaks and sums', () => {
     const timeline = new Timeline();
     for (let minute = 0; minute < 40 * 1_440; minute++)
       timeline.add(sample(minute * MINUTE, minute === 20_001 ? 900 : 0));
@@ -111,7 +111,7 @@ describe('history', () => {
     ]);
   }, 120_000);
 
-  test('is read back the same, past damaged lines; old files go, and others stay', async () => {
+  test('is reloaded despite corrupt lines, deleting expired files and keeping unknown ones', async () => {
     const folder = memoryLogs(new Map([['k.raw.1.v2.jsonl', ['newer']]]));
     const first = new StoredTimeline(folder, 'k');
     for (let step = 0; step < 2_500; step++)
@@ -130,7 +130,7 @@ describe('history', () => {
     ]);
   }, 120_000);
 
-  test('and rules that an earlier commit stored open whole', async () => {
+  test('and the rules stored by an earlier version load completely', async () => {
     const folder = join(ROOT, 'test/vectors/stored/bbddf0b/health');
     const stored = new StoredTimeline(nodeLogFolder(folder), 'c1');
     await stored.load();
@@ -142,7 +142,7 @@ describe('history', () => {
     expect(formatRules(parseRules(text).rules, false)).toBe(text);
   });
 
-  test('keeps the confidence of a stored alarm', async () => {
+  test('keeps the confidence of a stored alert', async () => {
     const stored = new StoredTimeline(nodeLogFolder(join(ROOT, 'test/vectors/stored/1c41545/health')), 'c1');
     await stored.load();
     expect(stored.timeline.span(0, Infinity, 10).events).toMatchObject([
@@ -150,7 +150,7 @@ describe('history', () => {
     ]);
   });
 
-  test('is drawn with its gaps, and red beyond the limit', () => {
+  test('is charted with its gaps, and highlighted above the limit', () => {
     const timeline = new Timeline();
     for (const each of [sample(0, 1), sample(MINUTE, 1), sample(HOUR, 1, false), sample(HOUR + MINUTE, 500)])
       timeline.add(each);
@@ -166,7 +166,7 @@ describe('history', () => {
     ]);
   });
 
-  test('as CSV has no formula, and nothing for what is not known', () => {
+  test('is exported as CSV with formulas escaped and unknown values empty', () => {
     const timeline = new Timeline();
     timeline.add(sample(0, NaN, false, '-a:1'));
     expect(spanCsv(whole(timeline), () => 'T').split('\r\n')[1]).toBe(

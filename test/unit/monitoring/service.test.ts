@@ -1,4 +1,4 @@
-/** Monitoring within the app: its pace, its receivers, its check-up. */
+/** Tests the health service: polling rate, alert receivers and the health check. */
 
 import { expect, test } from 'vitest';
 import type { ProfileDraft } from '../../../src/app/contract/connections.ts';
@@ -42,7 +42,7 @@ async function monitored(draft: Partial<ProfileDraft> = {}) {
   };
 }
 
-test('asks four words a minute of a server when nobody looks, shares the rounds of who does, and ends with the connection', async () => {
+test('the service sends four commands a minute per server in the background, shares polls with an open view, and stops on close', async () => {
   const { h, connectionId } = await monitored();
   const aMinute = async (): Promise<number[]> => {
     await h.clock.advance(5_000);
@@ -63,7 +63,7 @@ test('asks four words a minute of a server when nobody looks, shares the rounds 
   expect(await aMinute()).toEqual([0, 0, 0]);
 });
 
-test('an alarm goes out although the disk is full and the webhook fails at first; both are said, without its secret', async () => {
+test('an alert is delivered despite a full disk and an initial webhook failure, and both are reported without the secret', async () => {
   const { h, connectionId, servers, folder, webhook, state } = await monitored();
   await h.call('health.saveRules', { connectionId, rules: 'webhook https://ann:secret@chat.example/hooks/secret' });
   folder.failFrom = 0;
@@ -83,7 +83,7 @@ test('an alarm goes out although the disk is full and the webhook fails at first
   expect((await state()).troubles).toEqual([]);
 });
 
-test('rules and figures are there when the connection is opened again; bad rules change nothing', async () => {
+test('rules and metrics survive reopening the connection, and invalid rules change nothing', async () => {
   const { h, connectionId: first } = await monitored();
   await h.call('health.saveRules', { connectionId: first, rules: 'watches off' });
   expect((await h.fail('health.saveRules', { connectionId: first, rules: 'x' })).message).toContain('line 1');
@@ -101,14 +101,14 @@ test.each([
   [false, 'probe', 4],
   [true, 'probe', 1],
   [false, '', 1],
-])('read-only %s with the rules "%s" has %i sessions', async (readOnly, rules, sessions) => {
+])('a connection with readOnly=%s and the rules "%s" opens %i sessions', async (readOnly, rules, sessions) => {
   const { h, connectionId } = await monitored({ readOnly });
   await h.call('health.saveRules', { connectionId, rules });
   await h.clock.advance(3_000);
   expect(h.clients).toHaveLength(sessions);
 });
 
-test('where mntr is refused, the AdminServer of that very server stands in', async () => {
+test('when mntr is refused, the AdminServer is used if it belongs to the same server', async () => {
   const { h, servers, state } = await monitored();
   servers.allowed = ['srvr'];
   for (const [id, port] of [
@@ -123,7 +123,7 @@ test('where mntr is refused, the AdminServer of that very server stands in', asy
   expect(h.asked.filter((each) => each.startsWith('zk-3:8080'))).toHaveLength(1);
 });
 
-test('the check-up finds what is set up badly, and calls nothing fine that was not told', async () => {
+test('the health check finds misconfigurations, and marks checks without data as unknown', async () => {
   const { servers, check } = await monitored();
   expect((await check()).states).toMatchObject({
     settings: 'fine',

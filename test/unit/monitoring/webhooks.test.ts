@@ -1,4 +1,4 @@
-/** Alerts sent over HTTP to a local mock, which responds as the chat services document it. */
+/** Tests alerts sent over HTTP to a local mock, which responds as the chat services' documentation describes. */
 
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -16,7 +16,11 @@ import { receiversOf, testReceivers } from '../../../src/features/health/service
 const NOW_MS = 1_800_000_000_500;
 const TOKEN = '0123456789abcdef';
 
-/** Sends the test alert to one webhook. @param respond the body of a response with status 200, or a handler */
+/**
+ * Sends the test alert to one webhook.
+ *
+ * @param respond The body of a response with status 200, or a response handler.
+ */
 async function deliver(options: string, respond: string | ((response: ServerResponse) => void), ensemble = 'orders') {
   const received = { url: '', body: {} as Record<string, unknown> };
   const server = createServer((request, response) => {

@@ -1,4 +1,7 @@
-/** A log of another history is named although its zxids overlap no other log, and legitimate histories are not. */
+/**
+ * Tests that a log from another history is detected even if its zxids overlap no other log, and that valid histories
+ * are not flagged.
+ */
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -39,7 +42,9 @@ class History {
     this.#hasDigests = hasDigests;
   }
 
-  /** @param steps `+path` creates a znode, `-path` deletes it, and `session` opens a session */
+  /**
+   * @param steps A space-separated list: `+path` creates a znode, `-path` deletes it, and `session` opens a session.
+   */
   log(firstZxid: bigint, steps: string, stepMs = 1_000): this {
     const txns = steps.split(' ').map((step, cxid): Transaction => {
       const body = this.#createBody(step);
@@ -91,7 +96,7 @@ async function listDeletions(json: boolean, path?: string) {
   return { ...output, exitCode };
 }
 
-test("inspect names a standalone server's log among an ensemble's, and keeps its verdict", async () => {
+test('inspect flags a standalone server\'s log among an ensemble\'s logs, and keeps its verdict', async () => {
   writeMixedDirectory();
   expect((await openDataDir(home, folder)).suspectLogs).toEqual([
     { name: 'log.1', other: 'log.100000001', firstZxid: 1n, lastZxid: 4n, confidence: 'inferred' },
@@ -120,7 +125,7 @@ test.each([
   [4n, true],
   [EPOCH_1 + 1n, true],
   [EPOCH_2, false],
-])('the tree at %s stays readable, and is labelled if a suspect log went into it', async (zxid, isSuspect) => {
+])('the tree at %s stays readable, and is labelled if it includes a suspect log', async (zxid, isSuspect) => {
   writeMixedDirectory();
   let err = '';
   const past = await readTree(folder, { zxid }, { ...watch, dataDirectory: home, stderr: (text) => (err += text) });
@@ -134,7 +139,7 @@ test('the digest of a new tree exposes every log of a foreign chain', async () =
   expect(await listSuspects()).toEqual(['log.1', 'log.2']);
 });
 
-test('both logs are named if no snapshot belongs to either', async () => {
+test('both logs are flagged if no snapshot belongs to either', async () => {
   new History(false).log(1n, '+/cfg');
   new History(false).snapshot().log(EPOCH_1, '+/app');
   expect(await listSuspects()).toEqual(['log.1', 'log.100000001']);
@@ -149,7 +154,7 @@ test('a foreign log that a server would replay makes the verdict inferred, witho
   expect(await inspect()).toBe('fails inferred epoch otherHistory');
 });
 
-test('a snapshot of a later epoch does not excuse a creation that was long committed', async () => {
+test('a log with a long-committed create is flagged even if a later epoch\'s snapshot follows it', async () => {
   new History().log(EPOCH_1, '+/cfg session', 3_600_000);
   new History()
     .snapshot(EPOCH_2 - 1n)

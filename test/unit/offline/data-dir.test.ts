@@ -1,4 +1,7 @@
-/** Logs by chance, in the format of 3.4: searches, lives and moments agree with going through every transaction. */
+/**
+ * Generates random logs in the 3.4 format, and checks that searches, node histories and point-in-time trees match a
+ * full scan.
+ */
 
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
@@ -103,7 +106,7 @@ async function zxidsOf(found: AsyncIterable<FoundTxn>): Promise<bigint[]> {
   return zxids;
 }
 
-it('misses nothing by its index, be it new, kept or spoiled', async () => {
+it('an indexed search finds every match, whether the index is new, cached or corrupt', async () => {
   for (let round = 0; round < 30; round++) {
     if (round === 20) for (const file of files) (await file.keptIndex())?.fill(0, 100, 300);
     const query = { path: somePath(), exact: below(2) === 0, session: BigInt(1 + below(5)), sinceMs: below(200_000) };
@@ -118,7 +121,7 @@ it('misses nothing by its index, be it new, kept or spoiled', async () => {
   }
 });
 
-it('tells the life of a node, with ends of sessions that do not name it', async () => {
+it('a node history includes closeSession transactions that do not list the znode', async () => {
   for (const path of ['/n1/n2', '/n0/n0/n3', '/n4/n1/n1', '/n2/n3/n4']) {
     const { tree } = new PastTree();
     const wanted = txns.filter(
@@ -132,7 +135,7 @@ it('tells the life of a node, with ends of sessions that do not name it', async 
   }
 });
 
-it('knows a node as the tree has it, also where older logs were purged', async () => {
+it('a znode at a zxid matches the replayed tree, even if older logs were purged', async () => {
   const whole = await without(/snapshot/);
   const purged = await without(/log\.[12]?0?1$/);
   for (let round = 0; round < 25; round++) {
@@ -144,7 +147,7 @@ it('knows a node as the tree has it, also where older logs were purged', async (
   }
 });
 
-it('stops at a hole, and calls what lies behind it partial', async () => {
+it('replay stops at a log gap, and a tree after the gap is partial', async () => {
   const dir = await without(/log\.801/);
   expect(await inspectFiles(dir, watch)).toMatchObject({ starts: false, whole: { zxid: 0x800n, lost: 0x300 } });
   await expect(treeAt(dir, 0x880n, watch)).rejects.toThrow('the last before it is 0x800');
@@ -157,12 +160,12 @@ it('stops at a hole, and calls what lies behind it partial', async () => {
   expect((await newestTree(await without(/log/), watch)).precision).toBe('about');
 });
 
-it('counts each transaction in one bar, and finds it by its time', async () => {
+it('the histogram counts each transaction once, and a time maps to its zxid', async () => {
   expect((await timeBars(await without(), 100, 200_099, watch)).map(({ count }) => count)).toEqual(Array(200).fill(10));
   expect(await zxidAtTime(await without(), 123_456, watch)).toBe(1_234n);
 });
 
-it('marks a new leader, and many sessions that end at once', async () => {
+it('the histogram marks an election and a burst of closed sessions', async () => {
   const closing = (zxid: bigint, timeMs: bigint): Uint8Array =>
     logEntry(
       encodeTransaction({
@@ -185,7 +188,7 @@ it('marks a new leader, and many sessions that end at once', async () => {
   ]);
 });
 
-it('reads an index as it was first kept, and finds its keys', async () => {
+it('a log index in the first stored format is decoded, and its Bloom filter finds its keys', async () => {
   const sealBytes = 32;
   const index = decodeIndex(
     (await readFile(new URL('../../vectors/stored/28382e5/log.index', import.meta.url))).subarray(sealBytes),
@@ -198,7 +201,7 @@ it('reads an index as it was first kept, and finds its keys', async () => {
   ).toEqual([true, false]);
 });
 
-it('does not list the release of a lock that an earlier log has taken', async () => {
+it('the deletions omit the release of a lock that was acquired in an earlier log', async () => {
   const entries = [`/locks/${'a'.repeat(32)}__lock__0000000004`, '/config'].map((path, at) =>
     logEntry(
       encodeTransaction({
@@ -212,7 +215,7 @@ it('does not list the release of a lock that an earlier log has taken', async ()
   expect((await summariseLogs(dir, watch)).deletions).toMatchObject([{ path: '/config' }]);
 });
 
-it('goes on indexing for one reader when another leaves', async () => {
+it('indexing continues for one reader when another cancels', async () => {
   const dir = (await without()).withoutIndexes();
   const leaving = new AbortController();
   const both = Promise.allSettled([spansOf(dir, leaving), spansOf(dir, watch)]);

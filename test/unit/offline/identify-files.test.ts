@@ -1,4 +1,4 @@
-/** Files are identified by their content, and those that are not used are named. */
+/** Tests that files are identified by their content, and that skipped files are reported. */
 
 import { createWriteStream, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -65,7 +65,7 @@ test.each([
   await expectOwnHistory(dir);
 });
 
-test('renamed logs are read, and every file that is not is named with the reason', async () => {
+test('renamed logs are read, and every skipped file is listed with the reason', async () => {
   files.rename(LOGS[1], 'tuesday.dat');
   files.write('log.100000003.part', encodeLog(files.txns.slice(2, 5)));
   files.write('log.100000015', 'a text');
@@ -103,7 +103,7 @@ test.each(['plain', 'gzip', 'snappy'])('a %s snapshot opens under any name', asy
   expect([past.zxid, past.precision, past.tree.children('/app')?.length]).toEqual([files.lastZxid, 'exact', 47]);
 });
 
-test('a renamed snapshot without a digest is not called exact', async () => {
+test('a renamed snapshot without a digest is not reported as exact', async () => {
   const old = new MemberFiles(join(home, 'old'), false);
   old.remove(SNAPSHOTS[0]);
   old.rename(SNAPSHOTS[1], 'nightly.bin');

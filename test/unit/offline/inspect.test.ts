@@ -1,4 +1,4 @@
-/** The verdicts of `inspect`. test/interop/data-dir-verdicts.test.ts starts Apache's server on the same directories. */
+/** Tests the verdicts of `inspect`. An interop test starts Apache's server on the same directories. */
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -35,14 +35,14 @@ test('a known jute.maxbuffer settles the verdict on a large record', async () =>
   expect(summariseVerdict(await inspect(files.dataDir, 4_000_000))).toBe('starts confirmed');
 });
 
-test('a record of 1.5 MB is in doubt only if 3.4 may have written the files', async () => {
+test('a record of 1.5 MB is flagged only if 3.4 may have written the files', async () => {
   const old = new MemberFiles(join(home, 'old'), false);
   for (const each of [files, old]) each.append({ type: -11, paths: [`/${'e'.repeat(1_500_000)}`] });
   expect(summariseVerdict(await inspect())).toBe('starts confirmed');
   expect(summariseVerdict(await inspect(old.dataDir))).toBe('starts inferred mayBeTooLarge');
 });
 
-test('a part of the files gives an unknown verdict, and no advice to discard data', async () => {
+test('an incomplete set of files gives an unknown verdict, and no advice to discard data', async () => {
   const single = await inspect(files.pathOf(LOGS[1]));
   expect(summariseVerdict(single)).toBe('fails unknown snapshotsElsewhere');
   expect(formatInspection(single, [])).toMatch(/^It is unknown whether a server starts.*\nnote: /);
@@ -60,7 +60,7 @@ test('a wrong digest does not stop a server, but is reported', async () => {
   expect(summariseVerdict(await inspect())).toBe('starts inferred digestMismatch');
 });
 
-test('a foreign log of a later epoch is noticed by its dates', async () => {
+test('a foreign log of a later epoch is detected by its timestamps', async () => {
   files.remove('currentEpoch', 'acceptedEpoch');
   files.write('log.900000001', encodeForeignLog(0x9_0000_0001n, 3, 1_000));
   expect(summariseVerdict(await inspect())).toBe('starts inferred datesGoBack');

@@ -287,7 +287,7 @@ export interface HarnessOptions {
   readonly transfer?: MemoryTransfer;
   /** False: the app's program goes when it ends. */
   readonly serversMayStay?: boolean;
-  /** Left out: connections are not monitored. */
+  /** If omitted, connections are not monitored. */
   readonly monitoring?: TestPorts['monitoring'];
 }
 

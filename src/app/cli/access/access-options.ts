@@ -1,4 +1,7 @@
-/** The options that say how an ensemble is reached: for both sides of a command, or for each by itself. Pure. */
+/**
+ * Defines and parses the options that configure how a command reaches an ensemble (TLS, SASL, Kerberos, SSH,
+ * Kubernetes). An option applies to both ensembles of a command, or to one if it has the suffix -from or -to.
+ */
 
 import { resolve } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
@@ -7,7 +10,7 @@ import { DNS_LABEL } from '../../../core/model/cluster-names.ts';
 import { SERVER_PRINCIPAL } from '../../../core/model/principal.ts';
 import { destinationProblem } from '../../../platform/routes/ssh/ssh-command.ts';
 
-/** As it was typed; files are absolute. Passwords never stand here. */
+/** The parsed access options for one ensemble. File paths are absolute. This type never contains passwords. */
 export type AccessText =
   | { readonly connection: string }
   | ({
@@ -25,7 +28,7 @@ const KUBERNETES = ['kubernetes', 'kubeContext', 'kubeNamespace', 'kubeconfig'] 
 const NAMES = ['tls', 'ca', 'cert', 'key', 'sasl', 'ssh', ...KERBEROS, ...KUBERNETES, 'connection'] as const;
 type Name = (typeof NAMES)[number];
 export type Suffix = '' | 'From' | 'To';
-/** What commander gathers. */
+/** The access options as commander collects them, before validation. */
 export type AccessOptions = Readonly<Partial<Record<`${Name}${Suffix}`, string | true>>>;
 type Given = Readonly<Partial<Record<Name, string | true>>>;
 
@@ -48,12 +51,16 @@ const WORDS: readonly (readonly [flags: string, what: string])[] = [
   ['--connection <name>', 'a connection saved in the app, in place of all these and of the connect string'],
 ];
 
-/** Why there is no option for them, and where they come from. */
+/** Explains why passwords cannot be passed as options, and how to provide them instead. */
 export const NO_PASSWORDS =
   'Passwords are no options, since every process can read those: they are asked for at the terminal, ' +
   'or come from the environment (ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE with the name of a file; docs/connections.md has all).';
 
-/** @param two two ensembles take part: each option is there with -from and -to as well */
+/**
+ * Creates the commander options for reaching an ensemble.
+ *
+ * @param hasTwoEnsembles Whether to add hidden -from and -to variants of each option.
+ */
 export function accessOptions(two: boolean): Option[] {
   const all = WORDS.map(([flags, what]) => new Option(flags, what).helpGroup('How the ensemble is reached:'));
   if (!two) return all;
@@ -68,14 +75,15 @@ export function accessOptions(two: boolean): Option[] {
   return [...all, ...own];
 }
 
-/** Whether a saved connection is named, which may stand for a connect string. */
+/** Whether the arguments name a saved connection, in which case the connect string may be omitted. */
 export const namesConnection = (argv: readonly string[]): boolean =>
   argv.some((word) => /^--connection(-from|-to)?(=|$)/.test(word));
 
 /**
- * How one side is reached; null: by plain TCP. What is said for the side itself goes before what is said for both.
+ * Parses the access options for one ensemble. An option with the suffix overrides the shared option of the same name.
  *
- * @throws InvalidArgumentError
+ * @returns null if no access option was given, which means plain TCP.
+ * @throws InvalidArgumentError if the options are invalid or conflict.
  */
 export function readAccess(options: AccessOptions, suffix: Suffix): AccessText | null {
   const shared = givenIn(options, '');
@@ -111,7 +119,12 @@ export function readAccess(options: AccessOptions, suffix: Suffix): AccessText |
 const text = (value: string | true | undefined): string | null => (typeof value === 'string' ? value : null);
 const file = (value: string | true | undefined): string | null => (typeof value === 'string' ? resolve(value) : null);
 
-/** A variable that a script has not set must not mean the current cluster, or somebody else. @throws InvalidArgumentError */
+/**
+ * Whether any of the named options was given. Empty values are rejected, so that an unset variable in a script cannot
+ * silently select the current Kubernetes cluster or another principal.
+ *
+ * @throws InvalidArgumentError if a value is empty or contains a control character.
+ */
 function isAnyGiven(given: Given, names: readonly Name[]): boolean {
   const odd = names.find((name) => /^$|\p{Cc}/u.test(String(given[name])));
   if (odd !== undefined)
@@ -121,7 +134,7 @@ function isAnyGiven(given: Given, names: readonly Name[]): boolean {
   return names.some((name) => given[name] !== undefined);
 }
 
-/** @throws InvalidArgumentError */
+/** @throws InvalidArgumentError if a Kerberos option is invalid or is combined with --sasl. */
 function kerberosOf(given: Given): Pick<Access, 'kerberos'> {
   if (!isAnyGiven(given, KERBEROS)) return {};
   if (given.sasl !== undefined)
@@ -142,7 +155,7 @@ function kerberosOf(given: Given): Pick<Access, 'kerberos'> {
   };
 }
 
-/** @throws InvalidArgumentError */
+/** @throws InvalidArgumentError if a Kubernetes option is invalid or is combined with --ssh. */
 function kubernetesOf(given: Given): Pick<Access, 'kubernetes'> {
   if (!isAnyGiven(given, KUBERNETES)) return {};
   if (given.ssh !== undefined)
@@ -153,13 +166,16 @@ function kubernetesOf(given: Given): Pick<Access, 'kubernetes'> {
   return { kubernetes: { context: text(given.kubeContext), namespace, kubeconfig: file(given.kubeconfig) } };
 }
 
-/** What may be a password is not repeated. @throws InvalidArgumentError */
+/**
+ * @throws InvalidArgumentError if the user name is empty or contains a colon. The message omits the value, which may
+ *   contain a password.
+ */
 function checkUser(user: string): void {
   if (user === '') throw new InvalidArgumentError('--sasl needs the name of a user.');
   if (user.includes(':')) throw new InvalidArgumentError(`--sasl takes the user alone. ${NO_PASSWORDS}`);
 }
 
-/** @throws InvalidArgumentError */
+/** @throws InvalidArgumentError if the destination is not `[USER@]HOST` or contains a password. */
 function checkDestination(destination: string): void {
   const user = destination
     .replace(/^ssh:\/\//, '')

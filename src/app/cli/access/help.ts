@@ -1,4 +1,7 @@
-/** Which option helps where the way to a server ended, and when there is no use in waiting. */
+/**
+ * Observes a command's connection attempts. It detects failures that retrying cannot fix, and suggests the option that
+ * would fix them.
+ */
 
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { Connection, ConnectionEvents, ServerAddress, Transport, WayFailure } from '../../../core/client/transport.ts';
@@ -7,7 +10,9 @@ import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { hearRefusals, needsPerson } from '../../service/connections/way.ts';
 import { createTrouble, type Trouble } from './trouble.ts';
 
-/** Whoever is there answers sooner, but for a server at the end of its strength. */
+/**
+ * A server that has sent nothing after this time is reported as unresponsive. Only an overloaded server takes longer.
+ */
 const SILENT_MS = 1_000;
 
 const FILES = 'look at --ca, --cert and --key';
@@ -27,28 +32,41 @@ const HELP: Readonly<Partial<Record<FailureCode, string>>> = {
   TlsFilePassword: FILES,
 };
 
-/** What no patience mends, with the option that does where options were typed; null: weather. */
+/**
+ * Describes a failure that retrying cannot fix. If the user passed options instead of a saved connection, the text also
+ * names the option that helps. Returns null for a transient failure.
+ */
 function misfitOf(failure: WayFailure, reason: string, server: ServerAddress, typed: boolean): string | null {
   if (failure.layer === 'tunnel') return needsPerson(failure) ? reason : null;
   const help = HELP[failure.code];
   return help === undefined ? null : `${formatServer(server)}: ${reason}${typed ? ` (${help})` : ''}`;
 }
 
-/** What the ways to the servers of one ensemble tell, above all before the first of them speaks. */
+/** Reports why the connection attempts to an ensemble fail, mainly before any of its servers has responded. */
 export interface FirstNews {
-  /** To be used in the place of the other. */
+  /** The observing transport. Use it instead of the original transport. */
   readonly transport: Transport;
-  /** What is wrong, once the way to every server has ended at a setting; null once one of them speaks. */
+  /**
+   * Resolves with a description once every server has failed because of a wrong setting, or with null once a server
+   * sends data.
+   */
   readonly misfit: Promise<string | null>;
-  /** Resolves when the first way is through its tunnel, or has ended: until then a person may be answering questions. */
+  /**
+   * Resolves when the first connection attempt has passed its tunnel or has ended. Until then, the user may be
+   * answering SSH prompts.
+   */
   readonly asked: Promise<void>;
-  /** What the ways gave as their reasons last, in one line; null where there is none, and while a server speaks. */
+  /**
+   * Returns the latest failure reasons as one line. Returns null if there are none, or while a server is responding.
+   */
   trouble(): string | null;
 }
 
 /**
- * @param servers how many the ensemble has
- * @param typed whether it is reached by options, not by a saved connection
+ * Wraps a transport so that its connection failures can be reported.
+ *
+ * @param serverCount The number of servers in the ensemble.
+ * @param usesOptions Whether the access settings come from options, not from a saved connection.
  */
 export function listening(transport: Transport, servers: number, typed: boolean): FirstNews {
   const trouble = createTrouble();
@@ -80,7 +98,7 @@ export function listening(transport: Transport, servers: number, typed: boolean)
   };
 }
 
-/** Connects, and notes what is wrong with the way. */
+/** Connects to a server and records any failure of the connection in `failures`. */
 function noting(transport: Transport, trouble: Trouble, server: ServerAddress, events: ConnectionEvents): Connection {
   let speaks = false;
   let opened = false;
@@ -98,7 +116,7 @@ function noting(transport: Transport, trouble: Trouble, server: ServerAddress, e
     ...events,
     onStep(step) {
       if (step.layer === 'tunnel') {
-        // A person may be answering questions.
+        // Do not run the timer while the user may be answering a prompt.
         unwatch();
         unwatch = step.waits === true ? () => undefined : watch();
       }
@@ -115,7 +133,7 @@ function noting(transport: Transport, trouble: Trouble, server: ServerAddress, e
       events.onData(chunk);
     },
     onClose(reason, failure) {
-      // Whoever has spoken may end without a reason.
+      // It is normal for a server that has already sent data to close the connection without a reason.
       const isTrouble = reason !== null || !speaks;
       end();
       if (isTrouble)

@@ -1,6 +1,6 @@
 /**
- * The way to one ensemble of a command: what was typed or saved, with its passwords. Must hold: a connection that is
- * read-only in the app is not written to from here; nothing is saved.
+ * Resolves the access settings and passwords for one ensemble of a command, from options or from a saved connection.
+ * Nothing is saved. The result includes the saved connection, so that callers can refuse writes if it is read-only.
  */
 
 import { decodeUtf8 } from '../../../core/base/text.ts';
@@ -21,24 +21,32 @@ import type { AuthText } from '../arguments.ts';
 import { passwordsMissing, variableOf, type Passwords, type Wanted } from './passwords.ts';
 import type { AccessText } from './access-options.ts';
 
-/** What a side of a command is opened with. */
+/** The settings and credentials with which a command connects to one ensemble. */
 export interface SideAccess {
-  /** Of the saved connection; null where one was typed. */
+  /** The saved connection, or null if the user passed options instead. */
   readonly profile: Profile | null;
   readonly auth: readonly AuthText[];
   readonly way: WaySettings;
 }
 
 export interface AccessParts {
-  /** Of the saved connections. */
+  /** The store of the saved connections. */
   readonly store: Pick<Store, 'load' | 'name'>;
   readonly secrets: SecretStore;
   readonly passwords: Passwords;
-  /** Whether credentials were given for this side: then saved ones without a password are left out. */
+  /**
+   * Whether the command line provides credentials for this ensemble. If so, saved credentials that have no password are
+   * skipped.
+   */
   readonly hasAuth: boolean;
 }
 
-/** @throws UsageError UnknownProfile, AmbiguousProfile, SecretsMissing, FileFailed, TlsFile, NoKubectl, KubeConfig */
+/**
+ * Resolves the access arguments into route settings, and prompts for passwords that are missing.
+ *
+ * @throws UsageError with the code UnknownProfile, AmbiguousProfile, SecretsMissing, FileFailed, TlsFile, NoKubectl or
+ *   KubeConfig.
+ */
 export async function openAccess(text: AccessText, connect: string, parts: AccessParts): Promise<SideAccess> {
   if (text.connection !== null) return savedAccess(text.connection, parts);
   const access = await inOneCluster(accessOf(text));
@@ -53,7 +61,10 @@ export async function openAccess(text: AccessText, connect: string, parts: Acces
   return { profile: null, auth: [], way: { name: connect, access, secrets: await secretsOf(access, {}, passwords) } };
 }
 
-/** An interrupted job must not be gone on with in the cluster that is current by then. */
+/**
+ * Stores the current kubectl context in the settings, so that an interrupted job cannot resume against a different
+ * cluster.
+ */
 async function inOneCluster(access: Access): Promise<Access> {
   if (access.kubernetes === undefined) return access;
   return {
@@ -62,7 +73,7 @@ async function inOneCluster(access: Access): Promise<Access> {
   };
 }
 
-/** What was typed, as a connection has it. */
+/** Converts command-line arguments to the access settings that a saved connection would have. */
 export function accessOf({
   tls,
   ca,
@@ -116,7 +127,12 @@ async function savedAccess(name: string, parts: AccessParts): Promise<SideAccess
   };
 }
 
-/** @throws UsageError SecretsMissing; SecretsLocked where it may be stored, and only the passphrase is missing */
+/**
+ * Gets a secret from the environment, or prompts for it.
+ *
+ * @throws UsageError SecretsMissing if neither is possible, or SecretsLocked if the secret may be stored but the
+ *   passphrase is missing.
+ */
 async function answerTo(need: Need, profile: Profile, { secrets, passwords }: AccessParts): Promise<string> {
   const given = need.kind === 'auth' ? null : passwords.given(need.kind);
   if (given !== null) return given;
@@ -130,7 +146,7 @@ async function answerTo(need: Need, profile: Profile, { secrets, passwords }: Ac
   return passwords.ask(name, what);
 }
 
-/** Whether what is missing may be stored, behind a passphrase. */
+/** Whether the missing secrets could be in a store that is still locked by its passphrase. */
 const isLocked = async (secrets: SecretStore, missing: readonly Need[]): Promise<boolean> =>
   missing.length > 0 && (await secrets.keeping?.state())?.locked === true;
 
@@ -144,12 +160,18 @@ function wantedFor({ kind, scheme, user }: Need, { name }: Profile): Wanted {
 
 const ofSaslUser = (user: string): string => `the password of the SASL user ${user}`;
 
-/** Where nobody can be asked, one try after the other would fail for the next password. A single one is named when it comes to it. */
+/**
+ * Reports several missing passwords in one error. Without a terminal, the user would otherwise discover them one run at
+ * a time. A single missing password is reported later, when it is needed.
+ */
 function refuseSeveral(wanted: readonly Wanted[]): void {
   if (wanted.length > 1) throw passwordsMissing(wanted);
 }
 
-/** Files that want a password which is neither saved nor given; each once. What else is wrong with one is told when it is used. */
+/**
+ * Lists the TLS files that need a password that is neither saved nor set in the environment. Each file is listed once.
+ * Other problems with a file are reported when the file is used.
+ */
 async function lockedFiles(
   { tls }: Access,
   saved: readonly AccessSecretName[],
@@ -183,7 +205,7 @@ const FILES = {
   ssh: 'SSH host',
 } as const;
 
-/** Completes the passwords: a SASL user's is always needed, that of a file only where the file says so. */
+/** Adds the missing passwords. A SASL user always needs one, and a TLS file needs one only if it is encrypted. */
 async function secretsOf(
   { tls, sasl, ssh }: Access,
   known: AccessSecrets,
@@ -202,16 +224,16 @@ async function secretsOf(
   if (tls === null) return secrets;
   const files = (['keyFile', 'certificateFile', 'trustFile'] as const).filter((name) => tls[name] !== null);
   files.forEach(fill);
-  // One file may serve as several.
+  // The same file can be the key, the certificate and the trust store, so its password is shared.
   for (const name of files) {
     const same = files.find((other) => tls[other] === tls[name] && secrets[other] !== undefined);
     if (same !== undefined) secrets[name] ??= secrets[same] as string;
   }
-  // Each file may ask for its own.
+  // Each file can have its own password, so up to one prompt per file is needed.
   for (const _file of files) {
     const asks = await lockedFile(new TlsFiles(tls, secrets));
     if (asks === null) break;
-    // One that was given and does not fit is no question, but a mistake to be named.
+    // A password that was provided but is wrong is reported as an error, without a prompt.
     if (secrets[asks.file] !== undefined)
       throw new UsageError(
         'TlsFilePassword',
@@ -222,7 +244,11 @@ async function secretsOf(
   return secrets;
 }
 
-/** The file that does not open without another password; null when all do. @throws UsageError for one that cannot be used at all */
+/**
+ * Returns the error for the first TLS file that needs a different password, or null if all files can be opened.
+ *
+ * @throws UsageError if a file is unusable for any other reason.
+ */
 async function lockedFile(files: TlsFiles): Promise<TlsFileError | null> {
   try {
     await files.keys();

@@ -1,4 +1,7 @@
-/** Passwords of the command line: from the environment, a file that it names, or the terminal; never from an argument. */
+/**
+ * Provides the passwords for CLI commands. A password comes from an environment variable, from a file that a variable
+ * names, or from a terminal prompt, but never from an argument.
+ */
 
 import { ACCESS_SECRETS, type AccessSecretName } from '../../contract/access.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -18,18 +21,29 @@ const VARIABLES: Readonly<Record<AccessSecretName, string>> = {
 };
 
 export interface Passwords {
-  /** Whether a person is there. */
+  /** Whether there is a terminal on which the user can be prompted. */
   readonly canAsk: boolean;
-  /** @returns null when the environment has none @throws UsageError FileFailed */
+  /**
+   * Returns the password from the environment, or null if it is not set there.
+   *
+   * @throws UsageError FileFailed if the password file cannot be read.
+   */
   given(name: AccessSecretName): string | null;
-  /** Asks the person. @throws UsageError SecretsMissing where nobody can be asked, or nothing is answered */
+  /**
+   * Prompts the user for a password.
+   *
+   * @throws UsageError SecretsMissing if there is no terminal or the answer is empty.
+   */
   ask(name: AccessSecretName | null, what: string): Promise<string>;
 }
 
-/** The variable with a password. */
+/** Returns the name of the environment variable that holds a password. */
 export const variableOf = (name: AccessSecretName): string => VARIABLES[name];
 
-/** A password that nobody gave; null names that of credentials. */
+/**
+ * A password that is required but was not provided. A null `name` means the password of auth credentials
+ * (ZOOSCOPE_AUTH).
+ */
 export interface Wanted {
   readonly name: AccessSecretName | null;
   readonly what: string;
@@ -37,7 +51,10 @@ export interface Wanted {
 
 const variableFor = (name: Wanted['name']): string => (name === null ? 'ZOOSCOPE_AUTH' : VARIABLES[name]);
 
-/** Names each with its variable, so that the next try has them all. */
+/**
+ * Creates an error that lists every missing password with its environment variable, so that the user can set them all
+ * before the next run.
+ */
 export function passwordsMissing(wanted: readonly Wanted[]): UsageError {
   const [only, second] = wanted;
   if (only !== undefined && second === undefined) {
@@ -54,11 +71,11 @@ export function passwordsMissing(wanted: readonly Wanted[]): UsageError {
 }
 
 /**
- * The passwords of one command, for each of its sides: its own variables (`..._FROM`, `..._TO`) go before those for both.
- * What both sides need is read and asked for once.
+ * Returns a function that gives the password provider for each ensemble of a command. Variables that end in `_FROM` or
+ * `_TO` override the shared ones. A password that both ensembles need is read or prompted for only once.
  */
 export function passwordsOf(env: Environment, terminal: Terminal): (side: SideName) => Passwords {
-  // A file may be a pipe, which gives its line a single time.
+  // Cache the first line of each file, because the file may be a pipe that can be read only once.
   const lines = new Map<string, string>();
   const answers = new Map<string, string>();
   const read = (variable: string, file: string): string => {
@@ -86,7 +103,11 @@ export function passwordsOf(env: Environment, terminal: Terminal): (side: SideNa
   });
 }
 
-/** All that the environment has for a command with one ensemble. @throws UsageError FileFailed */
+/**
+ * Reads all passwords that the environment provides for a command with one ensemble.
+ *
+ * @throws UsageError FileFailed if a password file cannot be read.
+ */
 export function givenPasswords(env: Environment): AccessSecrets {
   const passwords = passwordsOf(env, NOBODY)('FROM');
   return Object.fromEntries(
@@ -100,12 +121,12 @@ export function givenPasswords(env: Environment): AccessSecrets {
 const nothing = (): Promise<null> => Promise.resolve(null);
 const NOBODY: Terminal = { isTty: false, ask: nothing, askHidden: nothing, say: () => undefined };
 
-/** Names of variables that may hold a password, or several. */
+/** Matches the names of environment variables that can contain passwords. */
 const SECRET = /^ZOOSCOPE_(?:AUTH|(?:CA|CERT|KEY|SASL|SSH)_PASSWORD)(?:_FROM|_TO)?$/;
 
 /**
- * The environment as it is now, its passwords taken out of the real one: what is started from here (ssh, servers, a
- * browser) inherits none.
+ * Returns a copy of the environment and deletes the password variables from the original, so that child processes (ssh,
+ * servers, a browser) do not inherit them.
  */
 export function takePasswords(env: NodeJS.ProcessEnv): Environment {
   const taken = { ...env };

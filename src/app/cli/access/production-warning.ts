@@ -1,6 +1,6 @@
 /**
- * The warning before a command writes to servers that a saved connection marks as production. It never refuses the
- * write, because existing scripts must keep their exit codes.
+ * Warns before a command writes to servers that a saved connection marks as production. The write is never refused,
+ * because existing scripts must keep their exit codes.
  */
 
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** The saved passwords, opened by whoever is at the terminal. */
+/** Unlocks the saved passwords by prompting for their passphrase on the terminal. */
 
 import { UsageError } from '../../../core/model/errors.ts';
 import type { Vault } from '../../../platform/secrets/vault.ts';
@@ -6,7 +6,7 @@ import type { Terminal } from '../terminal.ts';
 
 const TRIES = 3;
 
-/** Their passphrase is asked for on the terminal, where there is one, and only when it is needed. */
+/** Makes the vault prompt for its passphrase when the passphrase is first needed. Has no effect without a terminal. */
 export function openedAt(terminal: Terminal, vault: Vault): Vault {
   if (!terminal.isTty) return vault;
   let asking = false;

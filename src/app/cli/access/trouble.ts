@@ -1,22 +1,25 @@
-/** Why an ensemble is not reached just now: what the way to each of its servers gave last. Pure. */
+/** Tracks the latest connection failure of each server, to explain why an ensemble is currently unreachable. */
 
 export interface Trouble {
-  /** A connection begins to speak: whatever was wrong is over. */
+  /** Records that a connection has received its first data, and clears all recorded failures. */
   speaks(): void;
-  /** One that spoke is no more. */
+  /** Records that a connection that had received data is now closed. */
   fallsSilent(): void;
   /**
-   * A way has ended, or leads nowhere yet.
+   * Records that a connection attempt has failed or has had no response yet.
    *
-   * @param server as people write it
-   * @param named whether the reason says by itself where it ended, as that of a tunnel does
+   * @param server The address as `host:port`.
+   * @param includesAddress Whether the reason already says where the attempt failed, as the error of a tunnel does.
    */
   ended(server: string, reason: string, named: boolean): void;
-  /** One line; null where no way gave a reason, and while a server speaks. */
+  /** Returns the failures as one line. Returns null if there are none, or while a server is responding. */
   text(): string | null;
 }
 
-/** The trouble with one ensemble. Servers stand in the order in which they were tried, so that the line stays as it is while nothing changes. */
+/**
+ * Creates the tracker for one ensemble. Servers are listed in the order of their first attempt, so the text stays the
+ * same while the failures do.
+ */
 export function createTrouble(): Trouble {
   const reasons = new Map<string, { readonly reason: string; readonly named: boolean }>();
   let speaking = 0;
@@ -27,7 +30,7 @@ export function createTrouble(): Trouble {
     },
     fallsSilent: () => void speaking--,
     ended(server, reason, named) {
-      // A question besides the session (srvr) may stay unanswered.
+      // Ignore failures while a server is responding. They can come from a separate request such as `srvr`.
       if (speaking === 0) reasons.set(server, { reason, named });
     },
     text() {
@@ -41,9 +44,9 @@ export function createTrouble(): Trouble {
 }
 
 /**
- * The trouble of a command.
+ * Combines the failure texts of a command's ensembles into one line.
  *
- * @param two whether it has two ensembles: then it is said which one is meant
+ * @param hasTwoEnsembles If true, the text says which ensemble each failure belongs to.
  */
 export function troubleOf(first: string | null, second: string | null, two: boolean): string | null {
   if (!two) return first ?? second;

@@ -1,18 +1,22 @@
-/** What a command without a line of progress says while it waits for an ensemble. */
+/** Prints status messages while a command that has no progress line waits for an ensemble. */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { timeText } from '../text-format.ts';
 
 const LOOK_EVERY_MS = 1_000;
-/** A busy server answers sooner; also the time between two such lines. */
+/**
+ * The number of polls without a reply before a message is printed, and between repeated messages. A server that is only
+ * busy replies sooner.
+ */
 const SILENT_LOOKS = 10;
 
 /**
- * Says why no session stands, once for each reason, and what came of it; and that a server answers its pings and no request.
+ * Starts reporting why the client has no session, once per reason, and whether the session then resumed or expired.
+ * Also reports a server that replies to pings but not to requests.
  *
- * @param trouble why the ensemble is not reached just now; null where no reason is known
- * @returns what ends it
+ * @param describeFailure Returns why the ensemble is unreachable, or null if the reason is unknown.
+ * @returns A function that stops the reporting.
  */
 export function tellWaiting(
   client: Pick<ZooKeeper, 'state' | 'load' | 'requests'>,

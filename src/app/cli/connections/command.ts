@@ -1,10 +1,12 @@
-/** The words of `zooscope connections`. */
+/** Defines the subcommands and options of `zooscope connections`. */
 
 import type { Command } from 'commander';
 
 export interface ImportTask {
   readonly verb: 'import';
-  /** `-`: standard input. Null: what other tools keep in the home directory. */
+  /**
+   * The file to import, or `-` for standard input. Null imports the files that other tools keep in the home directory.
+   */
   readonly file: string | null;
   readonly dryRun: boolean;
   readonly passwords: boolean;
@@ -12,7 +14,7 @@ export interface ImportTask {
 
 export interface ExportTask {
   readonly verb: 'export';
-  /** Empty: all. */
+  /** The connections or groups to export. An empty list exports all connections. */
   readonly names: readonly string[];
   readonly output: string | null;
   readonly overwriteFile: boolean;
@@ -23,7 +25,6 @@ export interface ConnectionsCommand {
   readonly task: { readonly verb: 'list'; readonly json: boolean } | ImportTask | ExportTask;
 }
 
-/** Adds the command to a program. */
 export function addConnectionsCommand(program: Command, choose: (command: ConnectionsCommand) => void): void {
   const run = (task: ConnectionsCommand['task']): void => choose({ kind: 'connections', task });
   const connections = program

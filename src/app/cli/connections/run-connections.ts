@@ -1,4 +1,7 @@
-/** `zooscope connections`. Must hold: nothing is saved beside an app that runs, which would save over it; no password is printed. */
+/**
+ * Runs `zooscope connections`. It never prints a password. It refuses to import while the app is running, because the
+ * app would overwrite the imported connections.
+ */
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -43,7 +46,10 @@ interface InputFile {
   readonly bytes: Uint8Array;
 }
 
-/** @returns the exit code: 1 where a connection of a file is unusable @throws UsageError */
+/**
+ * @returns The exit code, which is 1 if an imported file contains an unusable connection.
+ * @throws UsageError if the command cannot be run.
+ */
 export async function runConnections(options: ConnectionsOptions): Promise<number> {
   const {
     command: { task },
@@ -125,7 +131,7 @@ async function runImport(task: ImportTask, parts: Parts): Promise<number> {
   }
 }
 
-/** @returns how many are unusable */
+/** @returns The number of unusable connections in the file. */
 async function importFile(
   { file, bytes }: InputFile,
   { dryRun, passwords }: ImportTask,
@@ -163,7 +169,10 @@ async function inputOf(file: string | null): Promise<InputFile[]> {
   return found;
 }
 
-/** Stops behind the limit, where the plan refuses it. */
+/**
+ * Reads standard input, and stops as soon as it exceeds the size limit. The import planner then rejects the input as
+ * too large.
+ */
 async function readStandardInput(): Promise<Uint8Array> {
   const chunks: Buffer[] = [];
   let size = 0;

@@ -38,7 +38,7 @@ export function readMoment(text: string): TypedMoment {
   return { atMs };
 }
 
-/** @throws InvalidArgumentError */
+/** @throws InvalidArgumentError if the text is not an integer from 1024 to 2^31 - 1. */
 export function readSessionId(text: string): bigint {
   const session = parseId(text.trim().toLowerCase());
   if (session === null) throw new InvalidArgumentError('It must be a session id, such as 0x1000a1f3c5e0003.');

@@ -6,7 +6,7 @@
 import type { ServerStatus } from '../../contract/cluster.ts';
 import type { Confidence } from '../../../core/model/confidence.ts';
 
-/** What one server reported with `srvr`. */
+/** The znode count and zxid that one server reported in `srvr`. */
 export type NodeCountReading = Pick<
   ServerStatus,
   'server' | 'reach' | 'product' | 'role' | 'zxid' | 'nodeCount' | 'version'
@@ -40,8 +40,8 @@ function formatDifferences(group: readonly NodeCountReading[]): string {
 }
 
 /**
- * `srvr` does not read its zxid and its count atomically, so a difference counts only if two readings show the same one.
- * It is confirmed if nothing was written between them.
+ * `srvr` does not read its zxid and its count atomically, so a difference is reported only if two consecutive polls
+ * show it. It is confirmed if nothing was written between the polls.
  */
 export function compareNodeCounts(
   now: readonly NodeCountReading[],

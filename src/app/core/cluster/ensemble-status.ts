@@ -1,6 +1,6 @@
 /**
- * The one status of an ensemble. Views, alarms, `check` and `watch` all describe servers from it, and never from the raw
- * replies, so that they cannot disagree.
+ * Derives the status of an ensemble. Views, alerts and CLI commands all describe servers from this status instead of
+ * the raw replies, so that they cannot disagree.
  */
 
 import { judgeHealth, type Answer, type EnsembleHealth, type RoundFacts } from '../../../core/model/ensemble-health.ts';
@@ -20,11 +20,11 @@ export type ServerState = (typeof STATES)[Answer];
 
 export interface EnsembleStatus {
   readonly health: EnsembleHealth;
-  /** By `host:port`. */
+  /** The state of each server, keyed by `host:port`. */
   readonly states: ReadonlyMap<string, ServerState>;
   /** The server that reports itself as the leader. */
   readonly leader: string | null;
-  /** Observers that serve. `health` counts only voters. */
+  /** The number of observers that are serving. `health` counts only voters. */
   readonly observers: number;
 }
 
@@ -46,10 +46,10 @@ export function deriveEnsembleStatus(facts: RoundFacts): EnsembleStatus {
   };
 }
 
-/** Whether servers answer, and none of them has a leader. */
+/** Returns whether some servers respond, but none of them has a leader. */
 export const isLeaderless = ({ verdict }: EnsembleHealth): boolean =>
   ['electing', 'stopped', 'singleLeaderless', 'adrift'].includes(verdict);
 
-/** Whether a server in this state gives no sign of life. */
+/** Returns whether a server in this state fails to respond. */
 export const isGone = (state: ServerState | undefined): boolean =>
   state !== 'up' && state !== 'noQuorum' && state !== 'unknown';

@@ -19,10 +19,14 @@ const WANTED = [
   'process_cpu_seconds_total',
 ];
 
-/** With PrometheusMetricsProvider `mntr` has that one's names: `fsynctime_sum` for `sum_fsynctime`. */
+/** With PrometheusMetricsProvider, `mntr` uses Prometheus names, such as `fsynctime_sum` instead of `sum_fsynctime`. */
 const prometheusNameOf = (name: string): string => name.replace(/^sum_(.*)/, '$1_sum').replace(/^cnt_(.*)/, '$1_count');
 
-/** The few of a server's hundreds of figures that are used. @param read by the name that mntr has for it */
+/**
+ * Selects the few metrics that health monitoring uses from the hundreds that a server reports.
+ *
+ * @param read Returns a metric by its `mntr` name.
+ */
 export function pickFigures(read: (name: string) => number | null): Record<string, number> {
   return Object.fromEntries(
     WANTED.flatMap((name) => {

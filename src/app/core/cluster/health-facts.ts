@@ -1,4 +1,4 @@
-/** The facts that an ensemble's health is judged by, from what the app tells: a round of questions, or local servers. Pure. */
+/** Converts a cluster status, or the state of a local ensemble, to the input for assessing an ensemble's health. */
 
 import type { ClusterStatus, ServerStatus } from '../../contract/cluster.ts';
 import type { Answer, MemberFact, RoundFacts, ServerFact } from '../../../core/model/ensemble-health.ts';
@@ -22,9 +22,10 @@ export interface LocalEnsembleInfo {
 }
 
 /**
- * The facts of one round.
+ * Converts the result of one poll.
  *
- * @param lab the servers, where this app runs them: it knows sooner than the next round which of them have ended
+ * @param localEnsemble The ensemble, if this app runs it. The app knows that a server has exited before the next poll
+ *   shows it.
  */
 export function factsOfRound(
   { servers, members, takesWrites }: ClusterStatus,
@@ -43,7 +44,7 @@ export function factsOfRound(
         status.observes || (members?.some((member) => !member.votes && member.server === status.server) ?? false);
       if (ended !== null) return { server: status.server, answer: ended, role: null, isObserver, inSync: null };
       const { syncedFollowers, role } = status;
-      // A leader goes on counting a follower that was paused here a moment ago.
+      // The leader's count is ignored for a local ensemble, because it still includes a follower that was just paused.
       const counts = role === 'leader' && syncedFollowers !== null && lab === undefined;
       return {
         server: status.server,
@@ -60,7 +61,7 @@ export function factsOfRound(
   };
 }
 
-/** The facts of local servers that are not asked as a connection's; null when none of them runs. */
+/** Converts the state of a local ensemble that no connection polls. Returns null if none of its servers is running. */
 export function factsOfLab({ servers }: LocalEnsembleInfo): RoundFacts | null {
   if (!servers.some(({ state }) => state === 'running' || state === 'paused')) return null;
   return {
@@ -98,7 +99,8 @@ function answerIn({ reach, failure, refused, silence }: ServerStatus, rejectsByC
     case 'up':
       return 'serves';
     case 'down':
-      // Only a refusal shows that nothing listens. Connections to a paused server time out once its backlog is full.
+      // Only a refused connection shows that nothing is listening. Connections to a paused server time out once its
+      // backlog is full.
       return /refused/i.test(failure?.message ?? '') ? 'refuses' : 'unreachable';
     case 'silent':
       if (failure?.code === 'NotServing') return 'leaderless';
@@ -109,7 +111,7 @@ function answerIn({ reach, failure, refused, silence }: ServerStatus, rejectsByC
   }
 }
 
-/** Null unless the configuration has groups: without them, weights do not count. */
+/** Returns null unless the configuration defines groups, because weights have no effect without them. */
 function groupingOf(members: ClusterStatus['members']): Grouping | null {
   const groups = new Map<bigint, bigint[]>();
   for (const { id, group } of members ?? []) {

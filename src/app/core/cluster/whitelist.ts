@@ -1,4 +1,4 @@
 /** The four-letter commands that the app asks operators to allow. */
 
-/** The line of zoo.cfg with which servers tell all that is measured and checked, and what the table of sessions needs. */
+/** The zoo.cfg line that allows every four-letter command that health monitoring and the session list need. */
 export const WHITELIST = '4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs,conf,envi,dirs';

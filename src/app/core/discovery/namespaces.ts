@@ -1,13 +1,18 @@
-/** Applications keep their locks, services and configuration below a name of their own, as `/shop/locks`. */
+/**
+ * Searches application namespaces: the top-level znodes below which applications keep their locks, services and
+ * configuration, as in `/shop/locks`.
+ */
 
 import { HBASE_ROOTS, KAFKA_ROOTS, PRODUCTS, WELL_KNOWN } from './well-known.ts';
 
-/** Of the root's children, so many are looked into. */
+/** The maximum number of top-level znodes that are searched. */
 const NAMESPACES_MAX = 12;
-/** A node with more children is no application's home, and is not listed for this. */
+/** A znode with more children than this is not treated as an application's namespace, and is not listed. */
 export const NAMESPACE_CHILDREN_MAX = 2_000;
 const USUAL: readonly string[] = Object.values(WELL_KNOWN).flat();
-/** What products keep below theirs under such names is their lens's to explain. */
+/**
+ * The top-level names that are not application namespaces. The znodes of a product are explained by its lens instead.
+ */
 const NO_NAMESPACE = new Set([
   'zookeeper',
   'brokers',
@@ -24,10 +29,10 @@ const NO_NAMESPACE = new Set([
 ]);
 
 /**
- * Paths one level down that have one of the wanted names.
+ * Returns the second-level paths that have one of the wanted names.
  *
- * @param rootNames the root's children
- * @param namesOf the children of a node; nothing where they cannot be read, or are too many
+ * @param rootNames The children of the root.
+ * @param listChildren Returns the children of a znode, or nothing if they are unreadable or too many.
  */
 export async function inNamespaces(
   rootNames: readonly string[],

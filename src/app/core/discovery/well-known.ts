@@ -1,9 +1,9 @@
 /**
- * Which paths are looked at to tell what an ensemble is used for: names that products and recipes give their nodes.
- * Nothing else is read, so that a large ensemble costs no more than a small one.
+ * The znode names that products and recipes commonly use, from which an ensemble's usage is detected. Nothing else is
+ * read, so a large ensemble costs no more than a small one.
  */
 
-/** What stands below the root, or one level further down, under one of these names is read as that. */
+/** A znode at the first or second level that has one of these names is assumed to be of that kind. */
 export const WELL_KNOWN = {
   locks: ['locks', 'lock', 'mutex', 'mutexes'],
   election: ['election', 'elections', 'leader', 'leader-election', 'leader_election'],
@@ -12,13 +12,13 @@ export const WELL_KNOWN = {
   config: ['config', 'configs', 'configuration'],
 } as const;
 
-/** Kafka's own nodes, wherever its chroot is. */
+/** The usual name of Kafka's chroot. */
 export const KAFKA_ROOTS = ['kafka'] as const;
 
 /** The usual values of HBase's zookeeper.znode.parent. */
 export const HBASE_ROOTS = ['hbase', 'hbase-unsecure', 'hbase-secure'] as const;
 
-/** Products without a lens, by a node that they make: at the root, or below the name that their manuals give. */
+/** The products that have no lens, each with a top-level znode that it creates by default. */
 export const PRODUCTS: readonly { readonly product: string; readonly path: string }[] = [
   { product: 'Hive', path: '/hiveserver2' },
   { product: 'Pulsar', path: '/managed-ledgers' },

@@ -1,4 +1,4 @@
-/** Reading and setting ACLs, with what they allow this session. */
+/** Reads and sets ACLs, and reports which permissions they grant to the current session. */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -22,7 +22,11 @@ import { setAclOnce } from './set-acl-once.ts';
 
 type AclValue = Result<'acl.read'>;
 
-/** The ACL of a node. @throws KeeperError NoNode, NoAuth (neither READ nor ADMIN) */
+/**
+ * Reads the ACL of a znode and computes the session's permissions on it.
+ *
+ * @throws KeeperError NoNode, or NoAuth if the session has neither READ nor ADMIN permission.
+ */
 export async function readAcl(
   parts: IdentityParts,
   connection: OpenConnection,
@@ -49,16 +53,18 @@ async function valueOf(
     stat,
     rights,
     identities: identities.reported?.map(({ scheme, id }) => `${scheme}:${id}`) ?? null,
-    // An administrator gets the ids whole, even one that ends like a masked one.
+    // The server does not mask ids for a session with ADMIN permission, so an id that looks masked is real in that
+    // case.
     masked: rights.admin !== true && isMasked(acl),
     read: readInfoOf(reply),
   };
 }
 
 /**
- * Sets a node's ACL if its aversion is still the one that was shown.
+ * Sets the ACL of a znode if its aversion is still the one that the user saw.
  *
- * @throws UsageError MaskedAcl; KeeperError InvalidAcl, NoAuth, ...; weather
+ * @throws UsageError MaskedAcl if the ACL contains masked digest ids.
+ * @throws KeeperError such as InvalidAcl or NoAuth, or a transient connection error.
  */
 async function writeAcl(
   parts: IdentityParts & { readonly clock: Clock },
@@ -72,7 +78,8 @@ async function writeAcl(
   }
   const { client } = connection;
   try {
-    // -1 is "any" to the server, and the present aversion of nodes that were made by it alone.
+    // The server treats version -1 as "any", but -1 is also the real aversion of znodes that the server itself created.
+    // Check it here.
     if (aversion === -1 && (await client.getACL(path, { signal })).stat.aversion !== -1) {
       return { kind: 'conflict', current: await readAcl(parts, connection, path, signal) };
     }
@@ -98,8 +105,8 @@ async function writeAcl(
 }
 
 /**
- * What the server made of it: it replaces `auth` entries by the session's ids and drops duplicates. It may have
- * locked this session out, and is written all the same: then what was sent has to do.
+ * Reads the ACL as the server stored it, with `auth` entries expanded to the session's ids and duplicates removed. The
+ * new ACL may deny this session access. In that case, returns the ACL that was sent.
  */
 async function readBack(
   parts: IdentityParts,
@@ -117,7 +124,7 @@ async function readBack(
   }
 }
 
-/** The handlers of `acl.*`; reading is the sources' (../sources). */
+/** Creates the handlers for `acl.write` and `acl.digest`. The sources service handles `acl.read`. */
 export function aclHandlers(
   connections: ConnectionsService,
   parts: IdentityParts,

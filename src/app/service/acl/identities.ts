@@ -1,5 +1,6 @@
 /**
- * Who a session is. The digests come from its own credentials; the rest from whoAmI, if the server supports it.
+ * Determines the identities of a session. Digest ids are computed from its credentials, and the others come from whoAmI
+ * if the server supports it.
  */
 
 import type { Id } from '../../../core/model/acl.ts';
@@ -14,12 +15,12 @@ export interface IdentityParts {
   readonly logger: Logger;
 }
 
-/** The session's identities; found out once, and again after credentials were added or the session changed. */
+/** Returns the session's identities. The result is cached until credentials are added or the session changes. */
 export function identitiesOf(parts: IdentityParts, connection: OpenConnection): Promise<Identities> {
   const { notes } = connection;
   if (notes.identities !== null) return notes.identities;
   const mine = findOut(parts, connection).then(({ identities, settled }) => {
-    // What was not learnt because a server did not answer is asked for again next time.
+    // Do not cache a result that is incomplete because the server did not reply.
     if (!settled && notes.identities === mine) notes.identities = null;
     return identities;
   });
@@ -29,7 +30,7 @@ export function identitiesOf(parts: IdentityParts, connection: OpenConnection): 
 
 interface Found {
   readonly identities: Identities;
-  /** Whether asking again would give the same. */
+  /** Whether the result is final, so that it can be cached. */
   readonly settled: boolean;
 }
 

@@ -27,8 +27,8 @@ const DEFAULT_LIMITS: AclScanLimits = { nodes: ACL_SCAN_NODES_MAX, groups: ACL_S
 /**
  * Classifies each znode as the `setAcl` job does, so that the preview and the job skip the same znodes.
  *
- * @param batches the subtree at `root`, with ACLs
- * @throws KeeperError NoNode if the root does not exist
+ * @param batches The entries of the subtree at `root`, with their ACLs.
+ * @throws KeeperError NoNode if the root does not exist.
  */
 export async function groupByAcl(
   root: string,

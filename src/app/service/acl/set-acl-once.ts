@@ -18,7 +18,7 @@ export interface SetAclRequest {
   readonly acl: readonly Acl[];
   /** The ACL version to replace. It prevents a repeated request from being applied twice. */
   readonly aversion: number;
-  /** Identifies the znode, in case another client recreates it. */
+  /** The czxid of the znode, used to detect that another client has deleted and recreated it. */
   readonly czxid: bigint | undefined;
   readonly identities: SessionIdentities;
 }

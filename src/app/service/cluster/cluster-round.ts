@@ -1,4 +1,4 @@
-/** One round: every server of a connection asked for itself. */
+/** Polls the status of every server of a connection once. */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
@@ -15,31 +15,34 @@ import { compareReadings, hasRestarted } from './two-readings.ts';
 
 const SERVERS_AT_ONCE_MAX = 16;
 
-/** What is kept of a connection from one round to the next. */
+/** The state of a connection that is carried over from one poll to the next. */
 export interface Kept {
-  /** Words refused, by server. */
+  /** The four-letter commands that each server has refused, keyed by server address. */
   readonly refused: Map<string, Set<string>>;
   readonly cancel: CancelSource;
-  /** Who said so when it last told its role: an observer that has lost its leader does not. */
+  /**
+   * The servers whose last reported role was observer. This is remembered because an observer that has lost its leader
+   * reports no role.
+   */
   readonly observers: Set<string>;
   members: ClusterStatus['members'];
   /** The id that each server reported in `conf`, or null if its reply had none. */
   readonly serverIds: Map<string, bigint | null>;
   isKeeper: boolean;
-  /** Of the connection when they were read: with another one they are others'. */
+  /** The connect string for which `members` was read. If it changes, the cached members belong to another ensemble. */
   connectString: string | null;
-  /** What the last round found. */
+  /** The server statuses from the last poll. */
   servers: readonly ServerStatus[];
-  /** Who answered how in the last round. */
+  /** A summary of each server's reachability and role in the last poll, used to detect changes. */
   picture: string;
 }
 
-/** What a round needs of a connection; the command line has as much. */
+/** The fields of a connection that a poll needs. The CLI can provide them too. */
 export type RoundTarget = Pick<OpenConnection, 'id' | 'client' | 'servers' | 'config'> & {
   readonly profile: { readonly connectString: string };
 };
 
-/** Before the first round. */
+/** Returns the initial state, before the first poll. */
 export const nothingKept = (cancel: CancelSource): Kept => ({
   refused: new Map(),
   cancel,
@@ -53,8 +56,11 @@ export const nothingKept = (cancel: CancelSource): Kept => ({
 });
 
 /**
- * @param figures false: only what it takes to know who is up, with one more question to the leader when somebody is not
- * @throws CancelledError
+ * Queries all servers of a connection and returns the status of the ensemble.
+ *
+ * @param withMetrics If false, only checks which servers are up. The leader then gets one extra query if some member
+ *   did not respond.
+ * @throws CancelledError if the poll is cancelled.
  */
 export async function askAll(
   parts: { readonly clock: Clock; readonly askServer: AskServer },
@@ -134,7 +140,7 @@ async function identifyServers(
   kept.members = matchByServerId(members, serverIds);
 }
 
-/** Whether others than those who answered may be up: their leader knows. */
+/** Whether members that did not respond to this poll could still be up. The leader knows how many followers it has. */
 function isInDoubt(servers: readonly ServerStatus[], members: ClusterStatus['members']): boolean {
   return (
     servers.some(({ reach }) => reach !== 'up') || (members?.filter(({ votes }) => votes).length ?? 0) > servers.length
@@ -142,9 +148,9 @@ function isInDoubt(servers: readonly ServerStatus[], members: ClusterStatus['mem
 }
 
 /**
- * Notes whether anybody answers otherwise than in the round before.
+ * Stores the reachability and roles from this poll.
  *
- * @returns true when somebody does
+ * @returns true if they differ from the previous poll.
  */
 export function hasMoved(kept: Kept, { servers, takesWrites }: ClusterStatus): boolean {
   const picture = [takesWrites, ...servers.map(({ reach, role, failure }) => `${reach} ${role} ${failure?.code}`)].join(
@@ -155,7 +161,10 @@ export function hasMoved(kept: Kept, { servers, takesWrites }: ClusterStatus): b
   return moved;
 }
 
-/** The connection watches the configuration: nobody is asked for it here. What was known of it outlives the session. */
+/**
+ * Updates the members from the ensemble configuration. This sends no request, because the connection already watches
+ * the configuration. The members are retained if the session is lost.
+ */
 async function readMembers(connection: RoundTarget, kept: Kept, clock: Clock): Promise<void> {
   const config = await withTimeout(clock, SERVER_TIMEOUT_MS, kept.cancel.signal, () => connection.config(), null);
   const { connectString } = connection.profile;
@@ -169,7 +178,10 @@ async function readMembers(connection: RoundTarget, kept: Kept, clock: Clock): P
   if (config !== null && config !== '') kept.members = parseConfig(config, connection.servers);
 }
 
-/** Asks as `ask` does, and notes each word in the connection's command log: no request of ours is left out of it. */
+/**
+ * Wraps `ask` so that each four-letter command is recorded in the connection's request log, which must list every
+ * request that the app sends.
+ */
 export function noted(ask: AskServer, connection: OpenConnection, clock: Clock): AskServer {
   return async (server, word, options) => {
     const base = {

@@ -1,6 +1,7 @@
 /**
- * The state of every server of a connection's connect string. One round at a time; rounds are repeated only while
- * a view watches or the connection is monitored. Needs no session: it works while the session is lost, too.
+ * Polls the status of every server in a connection's connect string. Only one poll runs at a time, and polling repeats
+ * only while the UI is subscribed or the connection is monitored. No session is needed, so polling continues while the
+ * session is lost.
  */
 
 import type { CancelTimer } from '../../../core/base/clock.ts';
@@ -16,11 +17,11 @@ import type { KnownPlace } from '../../../core/model/server-names.ts';
 import { askAll, hasMoved, noted, nothingKept, type Kept } from './cluster-round.ts';
 import { placesOf } from './places.ts';
 
-/** Between two rounds when something happened during the first. */
+/** The delay before the next poll if one was requested while the previous poll was running. */
 const HURRY_MS = 50;
-/** Between two rounds for views that only want to know who is up. */
+/** The poll interval for subscribers that only need to know which servers are up. */
 const SELDOM_MS = 12_000;
-/** The same after one that showed something new: a leader notices a lost majority a moment later. */
+/** The delay after a poll that found a change. A leader needs a moment to notice that it has lost its quorum. */
 const AGAIN_MS = 2_000;
 
 type Pace = 'often' | 'seldom';
@@ -30,40 +31,52 @@ interface Watching {
   stopListening: () => void;
 }
 
-/** Who keeps the figures of a connection: it gets the rounds that views cause, and others only where those are too few. */
+/**
+ * Consumes the metrics of a connection. It receives the results of the polls made for the UI, and causes extra polls
+ * only if those are too infrequent.
+ */
 export interface RoundReader {
-  /** How long it can wait for the next figures, ms. */
+  /** Returns the longest acceptable interval between two sets of metrics, in milliseconds. */
   everyMs(): number;
-  /** Never rejects. */
+  /** Receives the result of a poll. The promise must never reject. */
   take(status: ClusterStatus): Promise<void>;
 }
 
 interface Watched extends Kept {
   reader: RoundReader | null;
-  /** When the last round with figures ended, on the monotonic clock. */
+  /** The monotonic time at which the last poll with metrics ended. */
   figuresMs: number;
   readonly callers: Map<Caller, Watching>;
   round: { readonly answer: Promise<ClusterStatus>; readonly figures: boolean } | null;
   timer: CancelTimer | null;
-  /** Something happened while the round ran. */
+  /** Whether another poll was requested while the current one was running. */
   again: boolean;
-  /** The last round showed something new. */
+  /** Whether the last poll found a change in reachability or roles. */
   moved: boolean;
-  /** Where the session was when it was told last. */
+  /** The last reported session state and server, used to detect a change. */
   session: string | null;
 }
 
 export interface ClusterService {
   status(connectionId: string): Promise<ClusterStatus>;
-  /** @param seldom for who is up only */
+  /**
+   * Subscribes a caller to status updates, or unsubscribes it.
+   *
+   * @param seldom Whether the caller only needs to know which servers are up, at a slower rate.
+   */
   watch(connectionId: string, on: boolean, seldom: boolean, caller: Caller): void;
-  /** Until the connection is closed. */
+  /** Sends the connection's metrics to a consumer until the connection is closed. */
   monitor(connectionId: string, reader: RoundReader): void;
-  /** Asks the servers of a profile's connection now, where a view watches them: something has happened there. */
+  /**
+   * Polls the servers of a profile's connections immediately, if they have subscribers. Call this when a server is
+   * known to have changed.
+   */
   hurry(profileId: string): void;
-  /** Asks at once when a session was lost or has gone to another server, unless asking is by hand only. */
+  /**
+   * Polls immediately if the session was lost or has moved to another server, unless automatic polling is turned off.
+   */
   sessionTold(state: ConnectionState): void;
-  /** Where the members are whose names are not known here, as far as the servers tell. */
+  /** Asks the servers for the addresses of members whose host names cannot be resolved on this machine. */
   places(connectionId: string): Promise<KnownPlace[]>;
   stop(): void;
 }
@@ -76,7 +89,7 @@ export interface ClusterParts {
   readonly tell: Tell;
 }
 
-/** The source of the cluster panel, and of every word on the health of an ensemble. */
+/** Creates the service that supplies the cluster panel and all health information about an ensemble. */
 export function createCluster(parts: ClusterParts): ClusterService {
   return new Cluster(parts);
 }
@@ -96,7 +109,7 @@ class Cluster implements ClusterService {
   async status(connectionId: string): Promise<ClusterStatus> {
     const connection = this.#parts.connections.get(connectionId);
     const entry = this.#entryOf(connectionId);
-    // Asked by hand: what was refused may be allowed by now.
+    // On a manual refresh, retry the four-letter commands that were refused, because they may be allowed now.
     entry.refused.clear();
     const status = await this.#round(connection, true);
     this.#parts.tell('cluster.changed', status);
@@ -117,7 +130,7 @@ class Cluster implements ClusterService {
     if (present === undefined) {
       entry.callers.set(caller, watching);
       watching.stopListening = caller.onGone(() => this.#unwatch(connectionId, caller));
-      // A view that had gone already was taken out again by that.
+      // If the caller was already gone, `onGone` has just unsubscribed it again.
       if (!entry.callers.has(caller)) return;
     }
     const now = paceOf(entry);
@@ -184,7 +197,10 @@ class Cluster implements ClusterService {
     return made;
   }
 
-  /** Joins the round that runs, or starts one; one that brings less than is wanted is waited for, never run beside. */
+  /**
+   * Joins the running poll or starts a new one. If the running poll lacks the required metrics, the new poll starts
+   * after it, never concurrently.
+   */
   #round(connection: OpenConnection, figures: boolean): Promise<ClusterStatus> {
     const entry = this.#entryOf(connection.id);
     const running = entry.round;
@@ -202,7 +218,7 @@ class Cluster implements ClusterService {
       );
       entry.moved = hasMoved(entry, status);
       if (figures) entry.figuresMs = clock.monotonicMs();
-      // What the reader finds may make it want the next round sooner.
+      // Reschedule afterwards, because the result may shorten the consumer's interval.
       if (figures)
         void entry.reader?.take(status).then(() => (entry.round === null ? this.#schedule(connection.id) : undefined));
       return status;
@@ -239,7 +255,7 @@ class Cluster implements ClusterService {
     const entry = this.#watched.get(connectionId);
     if (entry === undefined || !isWanted(entry)) return;
     entry.timer?.();
-    // The pause is counted from the end of a round, so that slow servers are asked less often, never twice at once.
+    // The delay starts at the end of a poll, so slow servers are polled less often and polls never overlap.
     const waitMs = entry.again
       ? HURRY_MS
       : Math.min(waitOf(entry, clusterPollMs), readerWaitOf(entry, ports.clock.monotonicMs()));
@@ -265,13 +281,13 @@ class Cluster implements ClusterService {
   }
 }
 
-/** That of the view that wants the most; null when nobody watches. */
+/** Returns the fastest rate that any subscriber requested, or null if there are no subscribers. */
 function paceOf({ callers }: Watched): Pace | null {
   if (callers.size === 0) return null;
   return [...callers.values()].some(({ pace }) => pace === 'often') ? 'often' : 'seldom';
 }
 
-/** @param pollMs of the settings; 0: by hand only */
+/** @param pollMs The poll interval from the settings. 0 means manual refresh only. */
 function waitOf(entry: Watched, pollMs: number): number {
   if (pollMs === 0 || paceOf(entry) === 'often') return pollMs;
   return entry.callers.size === 0 ? Infinity : Math.max(pollMs, entry.moved ? AGAIN_MS : SELDOM_MS);
@@ -279,13 +295,13 @@ function waitOf(entry: Watched, pollMs: number): number {
 
 const isWanted = ({ callers, reader }: Watched): boolean => callers.size > 0 || reader !== null;
 
-/** Until the reader needs figures, ms. */
+/** Returns the time until the consumer needs new metrics. */
 function readerWaitOf({ reader, moved, figuresMs }: Watched, nowMs: number): number {
   if (reader === null) return Infinity;
   return moved ? AGAIN_MS : Math.max(AGAIN_MS, figuresMs + reader.everyMs() - nowMs);
 }
 
-/** The handlers of `cluster.*`. */
+/** Creates the handlers for the `cluster.*` calls. */
 export function clusterHandlers(
   cluster: ClusterService,
 ): HandlersOf<'cluster.status' | 'cluster.watch' | 'cluster.places'> {

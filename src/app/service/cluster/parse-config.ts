@@ -1,6 +1,6 @@
 /**
- * The members that /zookeeper/config names (QuorumMaj and QuorumHierarchical print it), and which of the
- * servers asked each of them is. ClickHouse Keeper's /keeper/config is read too.
+ * Parses the members in /zookeeper/config (as printed by QuorumMaj and QuorumHierarchical) and matches them with the
+ * servers of the connect string. ClickHouse Keeper's /keeper/config is also supported.
  */
 
 import type { ServerAddress } from '../../../core/client/transport.ts';
@@ -20,7 +20,10 @@ const WEIGHT = /^weight\.(\d{1,19})=(\d{1,18})$/;
 
 const splitLines = (text: string): string[] => text.split(/\r?\n/).map((line) => line.trim());
 
-/** All members of a configuration. It is empty if a `server.` line cannot be parsed, because a partial list gives wrong counts. */
+/**
+ * Returns all members of a configuration. Returns an empty list if any `server.` line cannot be parsed, because a
+ * partial list would give wrong counts.
+ */
 export function parseMemberList(text: string): EnsembleMember[] {
   const members = splitLines(text)
     .filter((line) => line.startsWith('server.'))
@@ -29,10 +32,10 @@ export function parseMemberList(text: string): EnsembleMember[] {
 }
 
 /**
- * Reads a configuration.
+ * Parses an ensemble configuration.
  *
- * @param servers those asked, among which the members are looked for
- * @returns null if it lists no members, as on a standalone server, or if a member cannot be parsed
+ * @param servers The servers of the connect string, with which the members are matched.
+ * @returns null if the configuration lists no members, as on a standalone server, or if a member cannot be parsed.
  */
 export function parseConfig(text: string, servers: readonly ServerAddress[]): ClusterMember[] | null {
   const lines = splitLines(text);
@@ -69,18 +72,22 @@ function pairsOf(
   return match === null ? [] : read(BigInt(match[1] as string), match[2] as string);
 }
 
-/** In the clear, and since 3.10 for TLS; none where each server's own zoo.cfg says it. */
+/**
+ * Returns a member's plaintext client address and, since ZooKeeper 3.10, its TLS address. The list is empty if the
+ * client port is set only in each server's own zoo.cfg.
+ */
 const clientsOf = ({ client, secure }: EnsembleMember): readonly HostPort[] =>
   [client, secure].filter((each) => each !== null);
 
-/** Whether clients find a member at a host by one of its addresses. */
+/** Whether a member's client address is on `host`. A wildcard address matches any of the member's host names. */
 function isHost({ hosts }: Pick<EnsembleMember, 'hosts'>, client: HostPort, host: string): boolean {
   return ANY_HOST.has(client.host) ? hosts.includes(host) : client.host === host;
 }
 
 /**
- * Whether a member is the server at an address. Names may differ between the members and their clients (an alias, an
- * address): then a client port that only one of them has, on both sides, tells as well.
+ * Whether a member is the server at the given address. Members and clients may use different names for a host, such as
+ * an alias or an IP address. A client port that is unique among both the members and the servers therefore also counts
+ * as a match.
  */
 function isAt(
   member: EnsembleMember,

@@ -1,6 +1,7 @@
 /**
- * What `srvr` and `mntr` answer (ServerStats, MonitorCommand). Servers of all ages: the average
- * latency is whole before 3.6 and a decimal since. ClickHouse Keeper's replies (FourLetterCommand.cpp) have the same layout.
+ * Parses the replies to `srvr` and `mntr` (ServerStats, MonitorCommand) from all server versions. The average latency
+ * is an integer before 3.6 and a decimal since then. ClickHouse Keeper's replies (FourLetterCommand.cpp) have the same
+ * layout.
  */
 
 import type { ServerStatus } from '../../contract/cluster.ts';
@@ -10,7 +11,10 @@ export type Role = NonNullable<ServerStatus['role']>;
 
 export interface SrvrReport {
   readonly product: 'zookeeper' | 'keeper';
-  /** Without the build: `3.8.0`, or `v24.1.1.2048` for Keeper. The `v` stays, so it never passes for a ZooKeeper release. */
+  /**
+   * The version without its build suffix, such as `3.8.0`, or `v24.1.1.2048` for ClickHouse Keeper. The `v` is retained
+   * so that a Keeper version is never mistaken for a ZooKeeper release.
+   */
   readonly version: string | null;
   readonly role: Role | null;
   readonly zxid: bigint | null;
@@ -25,9 +29,9 @@ export interface SrvrReport {
 const ROLES: readonly Role[] = ['leader', 'follower', 'observer', 'standalone', 'read-only'];
 
 /**
- * Reads a report of `srvr`.
+ * Parses a reply to `srvr`.
  *
- * @returns null when it is none: refused, or not serving
+ * @returns null if the reply is not a report, because the command was refused or the server is not serving requests.
  */
 export function parseSrvr(text: string): SrvrReport | null {
   const [, name, version] = /^(Zookeeper|ClickHouse Keeper) version: v?([^\s,-]+)/m.exec(text) ?? [];
@@ -63,7 +67,9 @@ function parseLatency(text: string): SrvrReport['latencyMs'] {
   return min === null || avg === null || max === null ? null : { min, avg, max };
 }
 
-/** The sizes of proposals with which a leader ends `srvr`, under the keys of `mntr`. */
+/**
+ * Parses the proposal sizes at the end of a leader's `srvr` reply, and returns them under the keys that `mntr` uses.
+ */
 export function parseProposalSizes(text: string): [string, string][] {
   const [, last, max] = /^Proposal sizes last\/min\/max: (\d+)\/\d+\/(\d+)/m.exec(text) ?? [];
   return last === undefined || max === undefined
@@ -74,7 +80,9 @@ export function parseProposalSizes(text: string): [string, string][] {
       ];
 }
 
-/** The values of `mntr` by key, `zk_` left out. Empty when it is no report. */
+/**
+ * Parses a reply to `mntr` into a map whose keys have no `zk_` prefix. The map is empty if the reply is not a report.
+ */
 export function parseMntr(text: string): ReadonlyMap<string, string> {
   const out = new Map<string, string>();
   for (const line of text.split('\n')) {
@@ -84,14 +92,17 @@ export function parseMntr(text: string): ReadonlyMap<string, string> {
   return out;
 }
 
-/** A number of a report; a decimal comma, as some locales print it, is a point. */
+/**
+ * Parses a number from a `srvr` or `mntr` report. A decimal comma is accepted, because servers in some locales print
+ * one.
+ */
 export function numberOf(text: string | undefined): number | null {
   if (text === undefined) return null;
   const value = Number(text.replace(',', '.'));
   return Number.isFinite(value) ? value : null;
 }
 
-/** Whether a four-letter word was refused by `4lw.commands.whitelist`. */
+/** Whether a reply says that the four-letter command is not allowed by `4lw.commands.whitelist`. */
 export function isRefused(text: string): boolean {
   return text.includes('is not executed because it is not in the whitelist');
 }

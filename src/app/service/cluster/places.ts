@@ -1,4 +1,7 @@
-/** Where the members are whose names mean nothing here, by what the servers of the connection say of themselves. */
+/**
+ * Finds addresses for members whose host names cannot be resolved on this machine, by asking the connection's servers
+ * for their ids.
+ */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
@@ -17,9 +20,10 @@ import { SERVER_TIMEOUT_MS } from './server-round.ts';
 const SERVERS_AT_ONCE_MAX = 16;
 
 /**
- * Asks each server once for its id, where `conf` is allowed; else a port that only one member has tells which it is.
+ * Matches unresolvable member names with servers. Each server is asked once for its id with `conf`. If no server
+ * reports an id, a client port that only one member uses identifies that member.
  *
- * @returns a line for each name; `address` is empty where nobody tells
+ * @returns One entry for each name. `address` is empty if the member could not be identified.
  */
 export async function placesOf(connection: OpenConnection, askServer: AskServer, clock: Clock): Promise<KnownPlace[]> {
   const { servers } = connection;
@@ -46,7 +50,7 @@ export async function placesOf(connection: OpenConnection, askServer: AskServer,
   });
 }
 
-/** @returns null where it does not tell */
+/** @returns null if the server does not report its id. */
 async function askId(server: ServerAddress, ask: AskServer): Promise<bigint | null> {
   try {
     return parseServerId(await ask(server, 'conf', { timeoutMs: SERVER_TIMEOUT_MS }));

@@ -1,4 +1,7 @@
-/** Asks one server for its state, without a session: `srvr`, which servers allow by default, and `mntr` where they do. */
+/**
+ * Queries the status of one server without a session. It sends `srvr`, which servers allow by default, and `mntr` if
+ * the server allows it.
+ */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -15,23 +18,32 @@ import { pause, unlessCancelled } from '../../../core/tasks/cancel.ts';
 import { parseKeeperLag } from './parse-keeper.ts';
 import { isRefused, numberOf, parseMntr, parseProposalSizes, parseSrvr, type SrvrReport } from './parse-srvr.ts';
 
-/** One server's time for all of its answers. */
+/** The timeout for each four-letter command that is sent to a server. */
 export const SERVER_TIMEOUT_MS = 3_000;
-/** A server that changes its role closes all connections, and takes new ones a moment later. */
+/**
+ * The delay before retrying after an empty reply. A server that changes its role closes all connections and accepts new
+ * ones shortly afterwards.
+ */
 const AGAIN_AFTER_MS = 100;
 
 export interface RoundParts {
   readonly clock: Clock;
   readonly askServer: AskServer;
-  /** Words that this server refused before; it is not asked for them again. Added to here. */
+  /**
+   * The commands that this server has refused, so that optional ones are not sent again. The query updates this set.
+   */
   readonly refused: Set<string>;
   readonly current: boolean;
-  /** False: its role is enough. */
+  /** Whether to fetch metrics with `mntr`. If false, only `srvr` is sent. */
   readonly figures: boolean;
   readonly signal: CancelSignal | undefined;
 }
 
-/** The server's state now. @throws CancelledError */
+/**
+ * Returns the current status of a server. Network errors are reported in the status.
+ *
+ * @throws CancelledError if the signal is aborted.
+ */
 export async function askStatus(server: ServerAddress, parts: RoundParts): Promise<ServerStatus> {
   const { clock, refused } = parts;
   const blank = blankStatus(formatServer(server), parts.current, clock.wallMs());
@@ -80,8 +92,9 @@ async function askZooKeeperDetails(
 }
 
 /**
- * Keeper's zxid has no epoch. Its `synced_followers` is ignored, because it includes a dead follower until that is
- * `stale_log_gap` entries behind (KeeperServer::getSyncedFollowerCount).
+ * Queries the details of a ClickHouse Keeper server, whose zxid has no epoch. Its `synced_followers` is ignored,
+ * because it counts a dead follower until that follower is `stale_log_gap` entries behind
+ * (KeeperServer::getSyncedFollowerCount).
  */
 async function askKeeperDetails(
   server: ServerAddress,
@@ -99,7 +112,10 @@ async function askKeeperDetails(
   return { ...statusOf(report, mntr), product: 'keeper', lag: parseKeeperLag(await query('lgif')) };
 }
 
-/** Only a server that never accepted the connection is down. Hints about ports and firewalls apply to no other. */
+/**
+ * Converts a query error to a status. A server counts as down only if it never accepted the connection, because hints
+ * about ports and firewalls apply only in that case.
+ */
 function describeError(error: unknown): Partial<ServerStatus> {
   const failure = toFailure(error);
   if (!(error instanceof ZooError) || error.retrySafe) return { reach: 'down', failure };
@@ -107,16 +123,16 @@ function describeError(error: unknown): Partial<ServerStatus> {
   return { reach: 'silent', silence, failure: { ...failure, hint: 'hint.checkServer' } };
 }
 
-/** What `mntr` says; empty where it is not allowed, now or before. */
+/** Returns the reply to `mntr`, or an empty string if the command fails or has been refused. */
 async function askFigures(server: ServerAddress, parts: RoundParts): Promise<string> {
   if (parts.refused.has('mntr')) return '';
   return (await ask(server, 'mntr', parts).catch((error: unknown) => unlessCancelled(error))) ?? '';
 }
 
 /**
- * The status of a leader with the number of followers that it counts as in sync.
+ * Returns a leader's status with the number of followers that the leader reports as synced.
  *
- * @throws CancelledError
+ * @throws CancelledError if the signal is aborted.
  */
 export async function withFollowers(
   status: ServerStatus,
@@ -127,16 +143,19 @@ export async function withFollowers(
   return { ...status, syncedFollowers, refused: [...parts.refused] };
 }
 
-/** Those that vote; releases before 3.5 do not tell the others apart, and have none. */
+/**
+ * Returns the number of synced followers that vote. Releases before 3.5 have no non-voting followers and do not report
+ * them.
+ */
 function followersOf(mntr: ReadonlyMap<string, string>): number | null {
   const synced = numberOf(mntr.get('synced_followers'));
   return synced === null ? null : synced - (numberOf(mntr.get('synced_non_voting_followers')) ?? 0);
 }
 
 /**
- * Asks even for a word that was refused: whether anybody is there to refuse it is an answer too.
+ * Sends a four-letter command even if it was refused before, because a refusal still shows that the server is running.
  *
- * @returns null when the server refuses the word
+ * @returns The reply, or null if the server refuses the command.
  */
 async function ask(server: ServerAddress, word: string, parts: RoundParts): Promise<string | null> {
   const text = await parts.askServer(server, word, { timeoutMs: SERVER_TIMEOUT_MS, signal: parts.signal });
@@ -145,7 +164,7 @@ async function ask(server: ServerAddress, word: string, parts: RoundParts): Prom
   return isRefused(text) ? null : text;
 }
 
-/** @param text the reply to `srvr` that could not be parsed, or null if the command is not allowed */
+/** @param text The reply to `srvr` that could not be parsed, or null if the command is not allowed. */
 function describeSilence(text: string | null): Partial<ServerStatus> {
   const silent = (message: string): Failure => makeFailure('answer', 'ServerSilent', message);
   if (text === null) return { failure: silent('the server does not allow the four-letter word srvr') };

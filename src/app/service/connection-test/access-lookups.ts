@@ -1,9 +1,9 @@
-/** The handlers of `access.*`. */
+/** Handles the `access.*` calls, which look up Kerberos identities and Kubernetes contexts and servers. */
 
 import type { AccessPorts } from '../access-ports.ts';
 import type { HandlersOf } from '../context.ts';
 
-/** A host without Kerberos or kubectl finds nothing. */
+/** Creates the handlers. They return empty results on a host without Kerberos or kubectl support. */
 export function accessLookupHandlers({
   kerberos,
   kubernetes,

@@ -1,6 +1,6 @@
 /**
- * The connection test: name and socket of every server, then one session, its credentials, and the root. In: the
- * dialog's draft. Out: the lines; each is told while it runs. Must hold: it leaves no session behind.
+ * Tests the unsaved settings of the connection dialog. It checks the name and socket of every server, then one session,
+ * its credentials and the root znode. Each step is reported while it runs, and no session is left open.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -21,7 +21,7 @@ import { reachServers } from './reach-servers.ts';
 import type { RecentLogins } from './recent-logins.ts';
 import { loginRefusal } from './server-clock.ts';
 
-/** For one answer of a session that stands. */
+/** The timeout for one request on an established session. */
 const ANSWER_TIMEOUT_MS = 10_000;
 const SESSION_TIMEOUT_MAX_MS = 60_000;
 
@@ -34,9 +34,10 @@ export interface ConnectionTestParts {
 }
 
 /**
- * Tests a connection from the outside in.
+ * Tests a connection layer by layer, starting with the network.
  *
- * @throws UsageError BadConnectString; CancelledError
+ * @throws UsageError BadConnectString if the connect string is invalid.
+ * @throws CancelledError if the signal is aborted.
  */
 async function testConnection(
   { ports, openClient, needs, helpers, logins }: ConnectionTestParts,
@@ -83,7 +84,7 @@ async function walk(
     for (const step of ['session', 'auth', 'root'] as const) report.skip(step, null, 'noServer');
     return report.steps;
   }
-  // Without credentials at first, so that a refused password is told from a session that never came.
+  // Connect without auth credentials first, to distinguish a rejected password from a failure to get a session.
   const connectString = formatConnectString({ ...target, servers: reached });
   const { transport, refusals } = hearRefusals(ports.transport, reached.length, (failure, reason) =>
     needsPerson(failure) ? { code: failure.code, reason } : null,
@@ -125,7 +126,7 @@ async function walkSession(
     checkSession(client, ports, { timeoutMs: sessionMs, misfit }, signal),
   );
   if (session.outcome === 'failed' && session.failure?.code === 'AuthFailed') {
-    // The login by SASL comes before the session.
+    // The SASL login happens before the session is ready, so report this failure under the auth step.
     const why = isKerberos ? 'noSession' : 'refused';
     report.correct('session', { outcome: 'skipped', said: { key: why, values: {} } });
     await report.run('auth', null, () =>
@@ -140,7 +141,7 @@ async function walkSession(
     return;
   }
   if (found.length + unknown.length === 0) {
-    // There would be no session without it.
+    // If SASL is configured, the established session already proves that the login succeeded.
     if (sasl === undefined) report.skip('auth', null, 'noCredentials');
     else
       await report.run('auth', null, () =>
@@ -164,7 +165,7 @@ async function kerberosRefusal(ports: Ports, client: ZooKeeper, signal: CancelSi
   return { outcome: 'failed', detail, failure: makeFailure('usage', 'KerberosFailed', detail) };
 }
 
-/** The handler of `profiles.test`. */
+/** Creates the handler for `profiles.test`. */
 export function connectionTestHandlers(parts: ConnectionTestParts, tell: Tell): HandlersOf<'profiles.test'> {
   return {
     'profiles.test': ({ testId, draft }, { signal }) =>

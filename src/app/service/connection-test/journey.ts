@@ -1,15 +1,15 @@
 /**
- * One connection to one server, looked at layer by layer on its way: what each layer showed, or where the way ended.
- * Must hold: it is closed when it was looked at, whatever happened.
+ * Traces one connection attempt through its layers (tunnel, name lookup, socket, TLS), and reports the result of each
+ * layer. The caller must always close the trace.
  */
 
 import type { Connection, ServerAddress, Transport, WayFailure, WayStep } from '../../../core/client/transport.ts';
 
 export type Layer = WayStep['layer'];
 
-/** How a layer ended. */
+/** Whether a connection attempt passed one layer, or why it failed. */
 export type LayerEnd =
-  /** @property step null where the transport does not tell this layer */
+  /** @property step The details of the layer, or null if the transport does not report this layer. */
   | { readonly ok: true; readonly step: WayStep | null }
   | { readonly ok: false; readonly reason: string; readonly failure: WayFailure | undefined };
 
@@ -36,7 +36,7 @@ export class Journey {
     });
   }
 
-  /** Resolves when the layer is behind us, or the way ended before or in it. */
+  /** Resolves when the attempt has passed the layer, or has failed in this layer or an earlier one. */
   layer(layer: Layer): Promise<LayerEnd> {
     return new Promise((resolve) => {
       this.#waiting.set(layer, resolve);
@@ -64,14 +64,17 @@ export class Journey {
 
   #endOf(layer: Layer): LayerEnd | null {
     const ended = this.#ended;
-    // What a refused handshake showed is told as a step, too: the refusal counts.
+    // A rejected TLS handshake is also reported as a step, so the failure takes precedence over the step.
     if (ended !== null && ended !== 'open' && (ended.failure?.layer === layer || !this.#passed(layer)))
       return { ok: false, ...ended };
     if (ended === 'open' || this.#passed(layer)) return { ok: true, step: this.#seen.get(layer) ?? null };
     return null;
   }
 
-  /** Whether this layer or a later one was told of. A certificate is shown before it is judged. */
+  /**
+   * Whether a step of this layer or a later one was reported. This does not apply to TLS, because the certificate is
+   * reported before it is verified.
+   */
   #passed(layer: Layer): boolean {
     return layer !== 'tls' && ORDER.slice(ORDER.indexOf(layer)).some((each) => this.#seen.has(each));
   }

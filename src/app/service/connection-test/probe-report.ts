@@ -1,4 +1,4 @@
-/** The lines of a connection test while it runs: each is told when it begins and when it ends. */
+/** Collects the steps of a running connection test, and emits each step when it starts and when it ends. */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { TestSaid, TestStep } from '../../contract/connections.ts';
@@ -7,7 +7,6 @@ import type { CertificateReport } from '../../../core/model/certificate.ts';
 
 type Step = TestStep['step'];
 
-/** How a line ended. */
 export interface Ending {
   readonly outcome: 'ok' | 'warning' | 'failed' | 'skipped';
   readonly said?: TestSaid;
@@ -30,7 +29,7 @@ export class ProbeReport {
     return [...this.#steps];
   }
 
-  /** Runs one line. What `work` throws passes through, its line left as running. */
+  /** Runs one step. If `work` throws, the error propagates and the step remains marked as running. */
   async run(step: Step, server: string | null, work: () => Promise<Ending>): Promise<Ending> {
     const index = this.#steps.length;
     const startedMs = this.#clock.monotonicMs();
@@ -40,13 +39,13 @@ export class ProbeReport {
     return ending;
   }
 
-  /** Says of the last line of a step what turned out to be so. */
+  /** Replaces the result of the most recent step with this name. */
   correct(step: Step, ending: Ending): void {
     const index = this.#steps.findLastIndex((line) => line.step === step);
     this.#put(index, { ...lineOf(step, null, ending), tookMs: null });
   }
 
-  /** A line that is not run, with the reason. */
+  /** Records a step as skipped, with the reason. */
   skip(step: Step, server: string | null, why: TestSaid['key']): void {
     this.#put(this.#steps.length, {
       ...lineOf(step, server, { outcome: 'skipped', said: { key: why, values: {} } }),

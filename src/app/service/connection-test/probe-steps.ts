@@ -1,4 +1,7 @@
-/** The layers of a connection test, one function each. Each ends with what it found; only cancellation is thrown. */
+/**
+ * Implements the steps of a connection test. Each function returns a failure as its result. Only cancellation and bugs
+ * are thrown.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
@@ -20,7 +23,7 @@ function failed(code: FailureCode, message: string): Ending {
   return { outcome: 'failed', detail: message, failure: makeFailure('weather', code, message) };
 }
 
-/** Does the host have an address? */
+/** Checks that the host name resolves to an address. */
 export async function checkName(
   { resolver, clock }: Ports,
   { host }: ServerAddress,
@@ -35,16 +38,16 @@ export async function checkName(
   return { outcome: 'ok', detail: found.addresses.join(', ') };
 }
 
-/** What no patience mends: a port of the other kind, a certificate that is refused. */
+/** A connection failure that retrying cannot fix, such as a TLS mismatch on the port or a rejected certificate. */
 export interface Misfit {
   readonly code: FailureCode;
   readonly reason: string;
 }
 
 /**
- * Does the ensemble give a session?
+ * Checks that the ensemble grants a session.
  *
- * @param misfit resolves when no server will give one, whatever the time
+ * @param misfit Resolves if every server has failed permanently, so that waiting longer is pointless.
  */
 export async function checkSession(
   client: ZooKeeper,
@@ -78,7 +81,10 @@ export async function checkSession(
   return { outcome: 'warning', detail: problem, failure: makeFailure('weather', 'NotReadOnly', problem) };
 }
 
-/** Are the credentials taken? No server checks a digest password until an ACL asks for it. */
+/**
+ * Checks that the server accepts the credentials. A digest password is always accepted here, because servers only
+ * compare it when an ACL requires it.
+ */
 export async function checkAuth(
   client: ZooKeeper,
   { clock }: Ports,
@@ -89,7 +95,7 @@ export async function checkAuth(
   for (const entry of credentials) {
     const { scheme, auth } = authInfoOf(entry);
     try {
-      // A server that refuses ends the connection: that session is over when its time is up, without a goodbye.
+      // A server that rejects credentials closes the connection. The session then cannot be closed and has to expire.
       const late = await withTimeout(
         clock,
         timeoutMs,
@@ -112,7 +118,10 @@ export async function checkAuth(
   return { outcome: 'ok', said: { key: isDigest ? 'digest' : 'accepted', values: { names } } };
 }
 
-/** Can the root be read? If not, any path can still be opened: a warning. */
+/**
+ * Checks that the root znode can be read. Missing permission is only a warning, because other paths may still be
+ * readable.
+ */
 export async function checkRoot(
   client: ZooKeeper,
   { clock }: Ports,

@@ -1,6 +1,6 @@
 /**
- * The way to each server, tested layer by layer: tunnel or name, socket, TLS. In: servers and access settings. Out: a line
- * for each layer, and the servers that can be reached. Must hold: no connection stays.
+ * Tests the route to each server layer by layer: tunnel or name lookup, socket and TLS. Each layer adds a step to the
+ * report, and all test connections are closed afterwards.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -18,7 +18,7 @@ import type { Ending, ProbeReport } from './probe-report.ts';
 import { checkName } from './probe-steps.ts';
 
 const SERVERS_AT_ONCE_MAX = 8;
-/** Somebody may have to look for a passphrase, or for a key to touch. */
+/** This timeout is long because the user may need to enter a passphrase or touch a security key. */
 const TUNNEL_TIMEOUT_MS = 120_000;
 const LATE = Symbol('late');
 
@@ -29,7 +29,12 @@ export interface ReachParts {
   readonly timeoutMs: number;
 }
 
-/** Tests the way to every server. @returns those that can be reached @throws CancelledError */
+/**
+ * Tests the route to every server.
+ *
+ * @returns The servers that are reachable.
+ * @throws CancelledError if the signal is aborted.
+ */
 export async function reachServers(
   parts: ReachParts,
   servers: readonly ServerAddress[],
@@ -59,7 +64,7 @@ async function reach(
     'socket',
     ...(access.tls === null ? [] : ['tls' as const]),
   ];
-  // Behind a tunnel, names are the bastion's business; a map stands in for them.
+  // Skip the name lookup if the tunnel's remote end resolves the name, or if an address mapping replaces it.
   const isMapped = access.addresses.some(({ name }) => name === server.host || name === title);
   if (!isTunnelled(access) && !isMapped) {
     const name = await report.run('name', title, () => checkName(ports, server, timeoutMs, signal));
@@ -80,7 +85,8 @@ async function reach(
           journey.close();
           return endingOf(layer, (await podRefusal(ports, server, timeoutMs, signal)) ?? end);
         }
-        // A file for TLS is read before anything is sent: it is not the tunnel's fault.
+        // TLS files are read before anything is sent, so their errors must not be attributed to an earlier layer such
+        // as the tunnel.
         const isOfLater =
           !end.ok && end.failure !== undefined && layers.slice(at + 1).includes(end.failure.layer as Layer);
         return isOfLater ? { outcome: 'skipped', said: { key: 'notTried', values: {} } } : endingOf(layer, end);
@@ -95,7 +101,12 @@ async function reach(
   }
 }
 
-/** kubectl takes every connection: whether the pod does shows only when something is said. @throws CancelledError */
+/**
+ * Sends `srvr` to find out whether the pod accepts connections. kubectl port-forward accepts every connection, so a
+ * refusal only appears after data is sent.
+ *
+ * @throws CancelledError if the signal is aborted.
+ */
 async function podRefusal(
   { transport, clock }: Ports,
   server: ServerAddress,

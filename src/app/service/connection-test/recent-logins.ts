@@ -1,6 +1,6 @@
 /**
- * SSH logins of connection tests, kept a little: who has just logged in wants to open the connection, and not to log in
- * again. Must hold: nothing of them is left when the app closes.
+ * Keeps the SSH login of a connection test open for a short time, so that the user can open the connection without
+ * logging in again. All of these logins are closed when the app closes.
  */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
@@ -16,7 +16,7 @@ export class RecentLogins {
     this.#clock = clock;
   }
 
-  /** Takes a way over from whoever opened it. */
+  /** Takes ownership of a route and closes it after `KEEP_OPEN_MS`. */
   keep(way: Way): void {
     this.#ways.set(
       way,

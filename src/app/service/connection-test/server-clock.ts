@@ -1,4 +1,7 @@
-/** Whether a server's clock is why it refuses Kerberos tickets: it gives no reason, but `cons` tells when a connection began. */
+/**
+ * Checks whether clock skew is the reason why a server rejects Kerberos tickets. The server gives no reason, but `cons`
+ * shows the start time of a connection by the server's clock.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
@@ -11,12 +14,16 @@ import { withTimeout } from '../../../core/tasks/cancel.ts';
 import type { Ports } from '../ports.ts';
 
 const TIMEOUT_MS = 5_000;
-/** The default of `clockskew`. */
+/** The default value of `clockskew` in krb5.conf. */
 const SKEW_MAX_MINUTES = 5;
 
 type Parts = Pick<Ports, 'transport' | 'clock' | 'random'>;
 
-/** Why the login of a client failed. Where the mechanism can only suspect the server's clock, that is looked at. @throws CancelledError */
+/**
+ * Returns why a client's login failed. If the SASL mechanism suspects the server's clock, the skew is measured first.
+ *
+ * @throws CancelledError if the signal is aborted.
+ */
 export async function loginRefusal(
   parts: Parts,
   { failure, server }: ZooKeeper,
@@ -28,10 +35,10 @@ export async function loginRefusal(
 }
 
 /**
- * Costs a session without a login, and one four-letter word.
+ * Measures a server's clock skew with one unauthenticated session and one `cons` command.
  *
- * @returns one clause; null where the clock is right, or the server does not tell
- * @throws CancelledError
+ * @returns A description of the skew, or null if it is within the limit or cannot be measured.
+ * @throws CancelledError if the signal is aborted.
  */
 async function clockProblem(
   { transport, clock, random }: Parts,

@@ -1,6 +1,6 @@
 /**
- * The chroot of a connection. Whether it is there shows in the answers to what is read anyway; it is made by a short
- * session without one, which ends with it. Must hold: nothing is asked only to find out, and only what is missing is made.
+ * Detects and creates a missing chroot. Detection uses the replies to ordinary requests and sends none of its own.
+ * Creation uses a temporary session without the chroot, and creates only the missing znodes.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -22,9 +22,9 @@ import type { Credentials } from '../profiles/credentials.ts';
 const TIMEOUT_MS = 15_000;
 
 /**
- * Whether a request shows that the chroot is missing.
+ * Whether the result of a request shows that the chroot znode is missing.
  *
- * @returns null where it tells nothing of it
+ * @returns null if the request says nothing about the chroot.
  */
 export function showsMissing({ path, err }: Pick<RequestRecord, 'path' | 'err'>): boolean | null {
   if (path !== '/') return null;
@@ -34,7 +34,7 @@ export function showsMissing({ path, err }: Pick<RequestRecord, 'path' | 'err'>)
 export interface MissingChroot {
   readonly target: ConnectTarget;
   readonly credentials: readonly Credentials[];
-  /** Opens a session like that of the connection, with another connect string. */
+  /** Opens a session with the connection's settings but a different connect string. */
   readonly openSession: (connectString: string) => ZooKeeper;
   readonly log: (record: RequestRecord) => void;
 }
@@ -42,8 +42,8 @@ export interface MissingChroot {
 /**
  * Creates the chroot of a connection and its missing parents, with the ACL of their nearest existing ancestor.
  *
- * @throws UsageError MaskedAcl if that ACL is masked or unreadable; KeeperError; ConnectionLostError when the servers
- *   take too long; CancelledError
+ * @throws UsageError MaskedAcl if that ACL is masked or unreadable.
+ * @throws ConnectionLostError on a timeout, KeeperError if the server rejects a request, or CancelledError.
  */
 export async function makeChroot(
   { clock, hash }: Pick<Ports, 'clock' | 'hash'>,

@@ -1,6 +1,4 @@
-/**
- * Open connections. In: ids of profiles. Out: sessions, kept until they are closed here, and their states as events.
- */
+/** Manages the open connections: opens a session for a profile, and emits its state until it is closed. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
@@ -24,34 +22,34 @@ import { heardTransport, helpOf, openWay, saslLoginOf } from './way.ts';
 export const CONNECTIONS_MAX = 64;
 
 export interface ConnectionsService {
-  /** @throws UsageError UnknownConnection */
+  /** @throws UsageError UnknownConnection if no open connection has this id. */
   get(connectionId: string): OpenConnection;
   find(connectionId: string): OpenConnection | undefined;
   /**
-   * Opens a profile; one that is open already is given back, with a new session when its own is over.
+   * Opens a profile, or returns its open connection, with a new session if the old one has ended.
    *
-   * @throws UsageError SecretsMissing while one that it needs is neither stored nor given; so does `reopen`
+   * @throws UsageError SecretsMissing if a required secret is unavailable. `reopen` does the same.
    */
   open(profileId: string): Promise<ConnectionState>;
   close(connectionId: string): Promise<void>;
   reopen(connectionId: string): Promise<ConnectionState>;
-  /** Makes the chroot of a connection, and opens a new session on it. @throws KeeperError, ConnectionLostError, CancelledError */
+  /** Creates the chroot and opens a new session. @throws KeeperError, ConnectionLostError or CancelledError. */
   makeChroot(connectionId: string, signal: CancelSignal): Promise<ConnectionState>;
   /**
-   * Adds credentials to the session. A server ends the connection over those that it refuses, so any but a digest, which
-   * it takes unseen, are tried on a short session first.
+   * Adds credentials to the session. A server disconnects a client whose credentials it rejects, so they are tried on a
+   * temporary session first. Digest credentials are always accepted and need no trial.
    *
-   * @throws AuthFailedError, ConnectionLostError, CancelledError
+   * @throws AuthFailedError, ConnectionLostError or CancelledError.
    */
   addAuth(connectionId: string, credentials: Credentials, signal: CancelSignal): Promise<void>;
-  /** What would end with the session. @throws UsageError UnknownConnection */
+  /** Lists what would be lost if the session ended. @throws UsageError UnknownConnection. */
   ending(connectionId: string, signal: CancelSignal): Promise<SessionEnding>;
   list(): ConnectionState[];
-  /** Calls `fn` when a connection is closed, with its id. */
+  /** Registers a listener that receives the id of each closed connection. */
   onClosed(fn: (connectionId: string) => void): void;
   /** Closes the connection of a profile, if it is open. */
   closeOf(profileId: string): Promise<void>;
-  /** Has the connection of a profile, if it is open, go on among these servers. */
+  /** Updates the server list of a profile's open connection without ending its session. */
   takeServers(profileId: string, connectString: string): void;
   closeAll(): Promise<void>;
 }
@@ -63,16 +61,16 @@ export interface ConnectionsParts {
   readonly needs: Needs;
   readonly questions: QuestionsService;
   readonly tell: Tell;
-  /** Called before a session to the profile is opened: starts its local server. @returns the profile as it is then */
+  /** Starts the profile's local server, if it has one, before a session opens. @returns The updated profile. */
   readonly beforeOpen: (profile: Profile) => Promise<Profile>;
-  /** Called when a connection has a new session in the place of the last one. */
+  /** Called after a connection's session has been replaced with a new one. */
   readonly afterReopen: (connection: OpenConnection) => Promise<void>;
 }
 
-/** What a client needs of the outside world. */
+/** The platform interfaces that a ZooKeeper client needs. */
 export type ClientPorts = Pick<Ports, 'transport' | 'clock' | 'random' | 'logger'>;
 
-/** How a session to a profile is opened, here and in the connection test. */
+/** Builds the client options for a profile. The connection test uses the same options. */
 export function clientOptionsOf(
   ports: ClientPorts,
   profile: Pick<Profile, 'connectString' | 'sessionTimeoutMs' | 'connectTimeoutMs' | 'canBeReadOnly' | 'juteMaxBuffer'>,
@@ -92,7 +90,7 @@ export function clientOptionsOf(
   };
 }
 
-/** The open connections of the app, shared by all its views. */
+/** Creates the connections service, which all renderers share. */
 export function createConnections(parts: ConnectionsParts): ConnectionsService {
   return new Connections(parts);
 }
@@ -100,7 +98,7 @@ export function createConnections(parts: ConnectionsParts): ConnectionsService {
 class Connections implements ConnectionsService {
   readonly #parts: ConnectionsParts;
   readonly #open = new Map<string, OpenConnection>();
-  /** What is being opened or reopened, by profile: two clicks, or two windows, are one opening. */
+  /** The pending open of each profile. Concurrent requests (two clicks, two windows) share one promise. */
   readonly #opening = new Map<string, Promise<ConnectionState>>();
   readonly #closedListeners: ((connectionId: string) => void)[] = [];
 
@@ -200,7 +198,7 @@ class Connections implements ConnectionsService {
     connection.feed.add({ kind: 'session', type: 'addAuth', detail: user === '' ? scheme : `${scheme}:${user}` });
   }
 
-  /** Another session by the way and the logins of a connection; who opens it closes it. */
+  /** Opens another session with a connection's route and credentials. The caller must close it. */
   #sessionBeside({ transport, profile, credentials, waySettings }: OpenConnection, other: Partial<Profile>): ZooKeeper {
     const { ports, openClient } = this.#parts;
     return openClient({
@@ -299,7 +297,7 @@ class Connections implements ConnectionsService {
     for (const connection of this.#open.values()) connection.productionAlias.update(saved, connection.settings.profile);
   }
 
-  /** Notes whether a new session would be another one, by what is saved now. */
+  /** Marks the connection as outdated if its saved settings differ from those of its session. */
   async #compare(connection: OpenConnection): Promise<boolean> {
     const { profiles, needs } = this.#parts;
     const saved = (await profiles.list()).find(({ id }) => id === connection.profile.id);
@@ -321,11 +319,11 @@ class Connections implements ConnectionsService {
     return connection.state();
   }
 
-  /** The profile and its secrets as they are now; its local server runs. @throws UsageError SecretsMissing */
+  /** Loads the profile and its secrets, and starts its local server. @throws UsageError SecretsMissing. */
   async #prepare(profileId: string): Promise<{ settings: SessionSettings; leftOut: readonly string[] }> {
     const { profiles, needs, questions, beforeOpen } = this.#parts;
     const saved = await profiles.get(profileId);
-    // Before anything is started for it.
+    // Check the secrets first, so that no server is started if one is missing.
     const { credentials, accessSecrets, leftOut } = await needs.secrets(saved);
     const profile = await beforeOpen(saved);
     const { id, name, access } = profile;
@@ -349,7 +347,7 @@ function tellLeftOut(connection: OpenConnection, leftOut: readonly string[]): vo
   }
 }
 
-/** The handlers of `connections.*` that are about sessions; files are listed and closed beside them (../sources). */
+/** Creates the `connections.*` handlers for sessions. The sources service handles listing and closing. */
 export function connectionHandlers(
   connections: ConnectionsService,
 ): HandlersOf<

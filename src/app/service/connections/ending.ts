@@ -1,4 +1,7 @@
-/** What ends with a session: asked before it is closed or replaced. */
+/**
+ * Finds the ephemeral znodes that a session would take with it, so that the user can be warned before it is closed or
+ * replaced.
+ */
 
 import type { SessionEnding } from '../../contract/connections.ts';
 import { statIfShown } from '../../../core/client/presence.ts';
@@ -9,10 +12,13 @@ import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { briefOf } from './notes.ts';
 import type { OpenConnection } from './open-connection.ts';
 
-/** Somebody wants to close something: an answer that takes longer is not waited for. */
+/** The timeout is short because the user is waiting to close the connection. */
 const TIMEOUT_MS = 2_000;
 
-/** The ephemeral nodes of a session, as the server lists them; else those that were created here and are there still. */
+/**
+ * Summarizes a session's ephemeral znodes with getEphemerals. If the server does not support that or does not reply,
+ * falls back to the ephemeral znodes that this app created.
+ */
 export async function ephemeralsOf(
   clock: Clock,
   connection: OpenConnection,
@@ -45,7 +51,7 @@ async function listed(
   const found = await Promise.all(
     created.map(async (path) => ({ path, stat: await statIfShown(client, path, { signal }) })),
   );
-  // One that does not show its owner was made here, and is there still.
+  // If the stat is unreadable, the znode still exists. This app created it, so assume that this session owns it.
   return found
     .filter(({ stat }) => stat === undefined || stat?.ephemeralOwner === client.sessionId)
     .map(({ path }) => path);

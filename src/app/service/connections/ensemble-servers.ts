@@ -1,7 +1,7 @@
 /**
- * What the ensemble's own configuration says of the list of servers of a connection. Clients and members may know a
- * server by other names and ports. Must hold: only what is certain changes the list; a server is taken out only after
- * the configuration has named it in the words of the list, and then does not any more.
+ * Reconciles a connection's server list with the ensemble's configuration. Clients and members may know a server by
+ * different names and ports, so the list changes only when a match is certain. A server is removed only if an earlier
+ * configuration listed it under the same address and the current one does not.
  */
 
 import { formatConnectString, formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
@@ -19,30 +19,36 @@ import {
 } from '../../../core/model/server-names.ts';
 
 export interface FollowParts {
-  /** The list until now. */
+  /** The connection's current server list. */
   readonly servers: readonly ServerAddress[];
   readonly access: Pick<Access, 'tls' | 'addresses'>;
-  /** Names that lead nowhere from here. */
+  /** The host names that cannot be resolved on this machine. */
   readonly unknownNames: ReadonlySet<string>;
-  /** Those of the list that were members by an earlier configuration, by host:port. */
+  /** The servers in the list that an earlier configuration named as members, as `host:port`. */
   readonly wereMembers: ReadonlySet<string>;
 }
 
 export interface Followed {
-  /** The members that can be found from here, as the list writes them. */
+  /** The members that are reachable from this machine, with the addresses that the server list uses for them. */
   readonly members: readonly ServerAddress[];
-  /** Whether these are all: else others of the list may be the rest, by names that tell nothing. */
+  /**
+   * Whether `members` covers every member. If not, other entries of the list may be the remaining members under
+   * different names.
+   */
   readonly whole: boolean;
-  /** The list from now on: the members, and all of it that may be some by another name. */
+  /** The new server list: the members, plus every existing entry that could be a member under a different name. */
   readonly servers: readonly ServerAddress[];
 }
 
-/** The servers that a configuration names; none for a server alone. */
+/** Returns the members that a configuration lists. The result is empty for a standalone server. */
 export function membersOf(config: string): EnsembleMember[] {
   return config.split(/\r?\n/).flatMap((line) => readMember(line.trim()));
 }
 
-/** The names that clients need for the members, each once; addresses are none. */
+/**
+ * Returns the distinct host names that a client must resolve to reach the members. IP addresses, loopback names and
+ * mapped names are excluded.
+ */
 export function namesOf(members: readonly EnsembleMember[], { tls, addresses }: FollowParts['access']): string[] {
   const places = members.flatMap((member) => clientOf(member, tls !== null && member.secure !== null) ?? []);
   const open = places.filter(
@@ -51,14 +57,19 @@ export function namesOf(members: readonly EnsembleMember[], { tls, addresses }: 
   return [...new Set(open.map(({ host }) => host))];
 }
 
-/** @returns null where the list and the configuration do not speak of servers in the same words: it stays as it is */
+/**
+ * Computes the new server list from the members of a configuration.
+ *
+ * @returns null if no member's address matches an entry of the list. The list should then stay unchanged.
+ */
 export function followServers(members: readonly EnsembleMember[], parts: FollowParts): Followed | null {
   const { servers, access, unknownNames, wereMembers } = parts;
   const placed = (server: ServerAddress): ServerAddress => placeOf(server, access.addresses);
   const find = (place: ServerAddress): ServerAddress | undefined =>
     servers.find((server) => isSameServer(server, place)) ??
     servers.find((server) => isSameServer(placed(server), placed(place)));
-  // With TLS the ports for it count; or those for everybody, where the list shows that they take both.
+  // With TLS, try the secure client ports first. Then try the plain client ports, which can accept both TLS and
+  // plaintext.
   const kinds = access.tls === null ? [false] : [true, false];
   for (const secure of kinds) {
     const places = members.map((member) => clientOf(member, secure));
@@ -81,7 +92,7 @@ export function followServers(members: readonly EnsembleMember[], parts: FollowP
   return null;
 }
 
-/** Whether two lists name the same servers, in whatever order. */
+/** Whether two lists contain the same servers, in any order. */
 export function namesSame(a: readonly ServerAddress[], b: readonly ServerAddress[]): boolean {
   const isIn =
     (list: readonly ServerAddress[]) =>
@@ -90,7 +101,10 @@ export function namesSame(a: readonly ServerAddress[], b: readonly ServerAddress
   return a.every(isIn(b)) && b.every(isIn(a));
 }
 
-/** What the ensemble says and a saved connection does not. */
+/**
+ * Returns how the ensemble's current servers differ from a saved connection, and which host names still need an address
+ * mapping.
+ */
 export function newsOf(
   {
     wanted,
@@ -114,7 +128,10 @@ export function newsOf(
   };
 }
 
-/** Where clients reach a member; one that listens on all of its addresses is where the other members reach it. */
+/**
+ * Returns the address at which clients reach a member. If it listens on a wildcard address, its quorum host name is
+ * used.
+ */
 function clientOf({ client, secure, hosts }: EnsembleMember, overTls: boolean): ServerAddress | null {
   const place = overTls ? secure : client;
   const host = place === null || !ANY_HOST.has(place.host) ? place?.host : hosts.find((each) => !ANY_HOST.has(each));

@@ -1,6 +1,6 @@
 /**
- * Follows the ensemble's configuration for one session: one read, and a watch. Must hold: the list of servers changes
- * only where followServers is certain, or by `take`.
+ * Watches the ensemble's configuration for one session, with one read and a watch. The server list changes only if
+ * `reconcileServerList` finds a certain match, or through `setServers`.
  */
 
 import { decodeUtf8 } from '../../../core/base/text.ts';
@@ -13,16 +13,15 @@ import { EventType } from '../../../core/model/watch.ts';
 import type { Resolver } from '../ports.ts';
 import { followServers, membersOf, namesOf, namesSame, type Followed } from './ensemble-servers.ts';
 
-/** Names that are looked up at most. */
 const NAMES_MAX = 32;
 
 export interface EnsembleWatchParts {
   readonly client: ZooKeeper;
-  /** Of the connect string. */
+  /** The servers of the connect string. */
   readonly servers: readonly ServerAddress[];
   readonly access: Access;
   readonly resolver: Resolver;
-  /** Something is known that was not before. */
+  /** Called after a new configuration has been applied. */
   readonly changed: () => void;
 }
 
@@ -32,7 +31,7 @@ export class EnsembleWatch {
   #followed: Followed | null = null;
   #unknownNames: readonly string[] = [];
   #config = '';
-  /** The last read; null before it, and after one that failed. */
+  /** The latest read of the configuration. Null before the first read and after a failed read. */
   #read: Promise<boolean> | null = null;
   #stopped = false;
   #ownEvent: WatchedEvent | null = null;
@@ -42,18 +41,18 @@ export class EnsembleWatch {
     this.#servers = parts.servers;
   }
 
-  /** In the order of the connect string, then those that came later. */
+  /** The current servers: those of the connect string in their order, followed by those that were added later. */
   get servers(): readonly ServerAddress[] {
     return this.#servers;
   }
 
-  /** What a connect string for the ensemble names now; null where that cannot be known. */
+  /** The servers that an up-to-date connect string would list, or null if they cannot be determined. */
   get wanted(): readonly ServerAddress[] | null {
     if (this.#followed === null) return null;
     return this.#followed.whole ? this.#followed.members : this.#servers;
   }
 
-  /** Whether a connect string says where the session is, or may go, anyway. */
+  /** Whether a connect string has the session's chroot and lists either its current servers or the up-to-date ones. */
   goesBy(connectString: string): boolean {
     const { servers, chroot } = parseConnectString(connectString);
     return (
@@ -66,28 +65,32 @@ export class EnsembleWatch {
     return this.#unknownNames;
   }
 
-  /** The configuration as it is now; empty where there is none, or it cannot be read. Waits for a read that is under way. */
+  /**
+   * Returns the current configuration, after waiting for any read in flight. The text is empty if there is no
+   * configuration or it is unreadable.
+   */
   async config(): Promise<string> {
     await this.#read;
     return this.#config;
   }
 
-  /** Goes by servers that are known to be the ensemble's, though no reconfig has told of them. */
+  /** Replaces the server list when the ensemble is known to have changed without a reconfig. */
   take(servers: readonly ServerAddress[]): void {
     if (namesSame(servers, this.#servers)) return;
     this.#servers = servers;
     this.#followed = null;
     this.#parts.client.updateServerList(servers);
-    // No watch fires for a changed zoo.cfg. It is not followed: servers that ran on still name an observer that has gone.
+    // No watch fires when zoo.cfg changes, so read the configuration again. Do not apply it, because servers that were
+    // not restarted may still list a removed observer.
     this.#read = this.#readConfig();
   }
 
-  /** The session stands. */
+  /** Reads the configuration when the session connects, unless it has been read already. */
   stands(): void {
     if (this.#read === null) this.#begin();
   }
 
-  /** Whether an event came to the watch of this one. */
+  /** Whether an event was delivered to this object's own watch. */
   isOwn(event: WatchedEvent): boolean {
     return event === this.#ownEvent;
   }
@@ -101,7 +104,7 @@ export class EnsembleWatch {
     void this.#read.then((isNew) => (isNew ? this.#follow() : undefined));
   }
 
-  /** @returns whether there is one to follow */
+  /** @returns Whether there is a configuration that can be used to update the server list. */
   async #readConfig(): Promise<boolean> {
     try {
       const { data } = await this.#parts.client.getConfig({ watch: this.#onEvent });
@@ -110,7 +113,7 @@ export class EnsembleWatch {
       return data !== null && this.#parts.client.capabilities.product === 'zookeeper';
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      // Lost, not there before 3.5, or not to be seen: the next connection of this session asks again.
+      // The connection was lost, the server is older than 3.5, or access was denied. Retry when the session reconnects.
       this.#read = null;
       return false;
     }
@@ -126,7 +129,7 @@ export class EnsembleWatch {
     const config = this.#config;
     const members = membersOf(config);
     const unknownNames = await this.#unknown(namesOf(members, access));
-    // A later one follows by itself.
+    // If a newer configuration has arrived in the meantime, its own call applies it.
     if (this.#stopped || config !== this.#config) return;
     const wereMembers = new Set(this.#followed?.members.map(formatServer));
     const followed = followServers(members, {
@@ -144,13 +147,16 @@ export class EnsembleWatch {
     changed();
   }
 
-  /** Behind an SSH host, that one knows the names. */
+  /**
+   * Returns the names that DNS reports as nonexistent. Behind a tunnel the remote end resolves names, so none are
+   * checked.
+   */
   async #unknown(names: readonly string[]): Promise<string[]> {
     if (isTunnelled(this.#parts.access)) return [];
     const found = await Promise.all(
       names.slice(0, NAMES_MAX).map(async (name) => ({ name, lookup: await this.#parts.resolver.lookup(name) })),
     );
-    // Any other failure may be the network's, and pass.
+    // Only ENOTFOUND counts. Other lookup errors may be transient network failures.
     return found.flatMap(({ name, lookup }) => (!lookup.ok && lookup.code === 'ENOTFOUND' ? name : []));
   }
 }

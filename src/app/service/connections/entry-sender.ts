@@ -1,6 +1,6 @@
 /**
- * Sends the entries of a ring to the views in batches: at most five a second, at most 500 entries in each.
- * When more come than that, the newest are sent: the jump in `seq` says so, and the history has the rest.
+ * Sends the entries of a ring buffer to the UI in at most five batches per second, with at most 500 entries each. If
+ * more entries arrive, only the newest are sent. The UI sees the gap in `seq` and can fetch the rest from the history.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -25,12 +25,12 @@ export class EntrySender<T extends { readonly seq: number }> {
     this.#throttle = createThrottle(clock, SEND_INTERVAL_MS, () => this.#sendNow());
   }
 
-  /** Says that there are new entries. */
+  /** Schedules a batch because new entries are available. */
   wake(): void {
     this.#throttle.request();
   }
 
-  /** Sends what is outstanding and stops. */
+  /** Sends the pending entries and stops. */
   stop(): void {
     this.#throttle.flush();
     this.#throttle.stop();

@@ -1,7 +1,7 @@
 /**
- * The live feed of one connection: watch events, session events, gaps and our own writes, numbered without gaps.
- * An entry whose old and new values are still being read is held back for a moment, and those after it with it,
- * so that entries reach the view in order and whole.
+ * The live feed of one connection: watch events, session events, gap markers and the app's own writes, numbered
+ * consecutively. An entry whose old and new values are still being read is briefly held back together with all later
+ * entries, so that the UI receives complete entries in order.
  */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
@@ -10,7 +10,7 @@ import { FEED_ENTRIES_MAX, type FeedEntry } from '../../contract/watches.ts';
 import { Ring } from '../util/ring.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 
-/** How long an entry may be held back for its values. */
+/** The longest time that an entry is held back while its values are read. */
 const HOLD_MS = 1_000;
 
 export type NewEntry = Pick<FeedEntry, 'kind' | 'type'> &
@@ -23,7 +23,7 @@ export class Feed {
   readonly #held = new Map<number, CancelTimer>();
   readonly #onNew: () => void;
 
-  /** @param onNew called when there is something to send */
+  /** @param onNew Called when there are entries to send. */
   constructor(connectionId: string, clock: Clock, onNew: () => void) {
     this.#connectionId = connectionId;
     this.#clock = clock;
@@ -36,7 +36,11 @@ export class Feed {
     return added;
   }
 
-  /** A write of ours that the server confirmed. @param command does the same in the console */
+  /**
+   * Adds an entry for a write by this app that the server has confirmed.
+   *
+   * @param command The console command that performs the same write.
+   */
   addWrite(type: string, path: string, reply: ReplyInfo | null, detail: string | null = null, command?: string): void {
     this.add({
       kind: 'write',
@@ -44,12 +48,13 @@ export class Feed {
       path,
       detail,
       ...(command === undefined ? {} : { command }),
-      // Not the reply's own time: an event may have been noted since, and times would run backwards in the feed.
+      // Do not use the reply's timestamp. An event may have been added since then, and times in the feed must not go
+      // backwards.
       ...(reply === null ? {} : { zxid: reply.zxid, server: formatServer(reply.server) }),
     });
   }
 
-  /** Adds an entry and holds it until `complete` is called for it, at most a second. */
+  /** Adds an entry and holds it back until `complete` is called for it or `MAX_HOLD_MS` has passed. */
   addHeld(entry: NewEntry): FeedEntry {
     const added = this.#push(entry);
     this.#held.set(
@@ -60,13 +65,13 @@ export class Feed {
     return added;
   }
 
-  /** Ends the hold, with a fuller version of the entry where there is one. */
+  /** Replaces a held entry with its completed version and releases it. */
   complete(entry: FeedEntry): void {
     this.#ring.replace(entry);
     this.#release(entry.seq);
   }
 
-  /** The entries after a number that may be sent: up to the first that is held back. */
+  /** Returns the entries after `seq` that are ready to send, stopping before the first held entry. */
   after(seq: number): FeedEntry[] {
     const entries = this.#ring.after(seq);
     if (this.#held.size === 0) return entries;

@@ -1,19 +1,25 @@
-/** What is remembered about an open connection to save requests. All of it may be forgotten at any time. */
+/** Caches information about an open connection to avoid repeated requests. Any entry can be dropped at any time. */
 
 import type { SessionEnding } from '../../contract/connections.ts';
 import type { Acl, Id } from '../../../core/model/acl.ts';
 import { RecentMap } from '../util/recent-map.ts';
 
-/** Who this session is, as far as that is known. */
+/** The known identities of a session. */
 export interface Identities {
-  /** Complete ids that its credentials stand for: `digest user:hash`. */
+  /** The full ids computed from the session's credentials, such as `digest user:hash`. */
   readonly own: readonly Id[];
-  /** As the server tells (whoAmI, 3.7): scheme and user, digests without their hash. Null where it cannot tell. */
+  /**
+   * The ids that the server reports through whoAmI (3.7 and later), with digest ids lacking their hash. Null if the
+   * server cannot report them.
+   */
   readonly reported: readonly Id[] | null;
 }
 
 export interface LockNote {
-  /** The node and its ACL are the same as long as these are. */
+  /**
+   * The cached state is valid while `czxid` and `aversion` are unchanged, since the znode and its ACL are then the
+   * same.
+   */
   readonly czxid: bigint;
   readonly aversion: number;
   readonly locked: boolean | null;
@@ -28,7 +34,7 @@ export interface AclNote {
 
 export interface CountNote {
   readonly count: number;
-  /** Monotonic, ms. */
+  /** The monotonic time at which the count was read. */
   readonly atMs: number;
 }
 
@@ -37,37 +43,37 @@ const VALUES_MAX = 200;
 const EPHEMERALS_MAX = 1_000;
 const TOLD_MAX = 50;
 
-/** Ephemeral nodes for the view: how many, and the first of them. */
+/** Summarizes ephemeral znodes for the UI as their count and the first paths in sorted order. */
 export function briefOf(paths: readonly string[]): SessionEnding['ephemerals'] {
   return { count: paths.length, first: [...paths].sort().slice(0, TOLD_MAX) };
 }
 
 export class ConnectionNotes {
-  /** Whether rows are locked, by path. */
+  /** Whether each tree row shows a lock because of its ACL, keyed by path. */
   readonly locks = new RecentMap<string, LockNote>(PATHS_MAX);
   /** The last ACL read for each row. It outlives the znode, so that a deleted znode can be recreated with it. */
   readonly acls = new RecentMap<string, AclNote>(PATHS_MAX);
-  /** How many children rows had when their stat was read, by path. */
+  /** The child count from each tree row's latest stat, keyed by path. */
   readonly counts = new RecentMap<string, CountNote>(PATHS_MAX);
-  /** Data last read at watched paths, for the feed's old values; only short ones. */
+  /** The last data read at watched paths, which the feed shows as the old value. Only short values are cached. */
   readonly values = new RecentMap<string, { readonly data: Uint8Array | null; readonly mzxid: bigint }>(VALUES_MAX);
   identities: Promise<Identities> | null = null;
-  /** Ephemeral nodes that were created here, for servers that cannot tell whose they are. */
+  /** The ephemeral znodes that this app created. Used with servers that cannot list a session's ephemeral znodes. */
   readonly ephemerals = new RecentMap<string, true>(EPHEMERALS_MAX);
 
-  /** A node is gone. */
+  /** Drops the cached value and the ephemeral record of a deleted znode. */
   deleted(path: string): void {
     this.values.delete(path);
     this.ephemerals.delete(path);
   }
 
-  /** New credentials change what may be read. */
+  /** Call this after adding credentials, because they change what the session may read. */
   forgetRights(): void {
     this.locks.clear();
     this.identities = null;
   }
 
-  /** Behind a new connection may be another server, or the same one after an upgrade. */
+  /** Call this after reconnecting, because the session may now be on a different or upgraded server. */
   forgetServers(): void {
     this.identities = null;
   }

@@ -1,7 +1,7 @@
 /**
- * One open connection: the session, its state as the view sees it, its feed, its command log and its watches.
- * Must hold: after an ended session it stays, with its last state, until it has a new one or is closed; what one session
- * left (watches, notes) is never taken for the next one's.
+ * Represents one open connection: its session, UI state, feed, request log and watches. After the session ends, the
+ * connection keeps its last state until it is reopened or closed. Watches and cached data never carry over to the next
+ * session.
  */
 
 import type { Unsubscribe } from '../../../core/base/emitter.ts';
@@ -32,21 +32,21 @@ import type { ServerAddress, Transport, WayFailure } from '../../../core/client/
 import { recordWatchEvent } from './watch-feed.ts';
 import { WritePermit } from './write-permit.ts';
 
-/** States are told at most four times a second. */
+/** State changes are emitted at most four times per second. */
 const STATE_INTERVAL_MS = 250;
 
 export interface ConnectionParts {
   readonly id: string;
   readonly ports: Pick<Ports, 'clock' | 'logger' | 'resolver'>;
   readonly tell: Tell;
-  /** @param told of each attempt that ended on the way */
+  /** @param onFailure Called for each connection attempt that fails along the route. */
   readonly openWay: (settings: WaySettings, told: (failure: WayFailure) => void) => Way;
   readonly openSession: (transport: Transport, settings: SessionSettings) => ZooKeeper;
-  /** Reopens the connection, whose session expired. @throws Error what stands in the way */
+  /** Reopens the connection after its session has expired. Rejects with the reason if that is not possible. */
   readonly renew: (id: string) => Promise<unknown>;
 }
 
-/** What a session is opened with. */
+/** The profile, credentials and route settings with which a session is opened. */
 export interface SessionSettings {
   readonly profile: Profile;
   readonly credentials: readonly Credentials[];
@@ -58,7 +58,7 @@ export class OpenConnection {
   readonly feed: Feed;
   readonly requests: RequestLog;
   readonly watches: PersonsWatches;
-  /** Keeps the screen fresh: the watcher of reads. */
+  /** The watcher for reads. It notifies the UI when data on screen has become stale. */
   readonly stale: StaleTeller;
   readonly notes = new ConnectionNotes();
   readonly writePermit: WritePermit;
@@ -67,12 +67,12 @@ export class OpenConnection {
   readonly #sessionFeed: SessionFeed;
   readonly #feedSender: EntrySender<FeedEntry>;
   readonly #requestSender: EntrySender<RequestEntry>;
-  /** As the session was opened with it, and what may change meanwhile. */
+  /** The profile with which the session was opened, plus later changes that need no new session. */
   #profile: Profile;
-  /** As it is saved now. */
+  /** The profile as it is currently saved. */
   #saved: Profile;
   #credentials: readonly Credentials[];
-  /** Those that the profile does not have: they are not lost with a session. */
+  /** Credentials that were added at runtime and are not in the profile. They carry over to a new session. */
   #added: readonly Credentials[] = [];
   #waySettings: WaySettings;
   #way: Way;
@@ -82,14 +82,14 @@ export class OpenConnection {
   #reason: string | null = null;
   #sinceMs: number;
   #closed = false;
-  /** The saved settings are others than those of this session. */
+  /** Whether the saved settings differ from those of the current session. */
   #outdated = false;
-  /** No patience mends what ended the last attempt. */
+  /** Whether the last connection attempt failed for a reason that retrying cannot fix. */
   #needsPerson = false;
   #chrootMissing = false;
   readonly #renewal: Renewal;
   readonly productionAlias = new ProductionAlias(() => this.#stateThrottle.request());
-  /** The ephemeral nodes that went with the session when it expired. */
+  /** The ephemeral znodes that were lost when the session expired. */
   #lost: readonly string[] = [];
 
   constructor(parts: ConnectionParts, { profile, credentials, way }: SessionSettings) {
@@ -122,7 +122,9 @@ export class OpenConnection {
     this.#ensemble = this.#followEnsemble();
   }
 
-  /** Notes a request that ended, of this session or beside it (a four-letter word), in the command log. */
+  /**
+   * Adds a finished request to the request log. It may be a request outside the session, such as a four-letter command.
+   */
   logRequest(record: RequestRecord): void {
     this.requests.add(record);
     this.#requestSender.wake();
@@ -133,37 +135,40 @@ export class OpenConnection {
     return this.#client;
   }
 
-  /** Every byte to its servers goes through this. */
+  /** The transport for all traffic to this connection's servers. */
   get transport(): Transport {
     return this.#way.transport;
   }
 
-  /** For those that need a way of their own, which outlives this connection. */
+  /** The route settings, for callers that open their own route because it must outlive this connection. */
   get waySettings(): WaySettings {
     return this.#waySettings;
   }
 
-  /** In the order of the connect string, as the ensemble is now; the client has them shuffled. */
+  /** The ensemble's current servers, in the order of the connect string. The client's own list is shuffled. */
   get servers(): readonly ServerAddress[] {
     return this.#ensemble.servers;
   }
 
-  /** The ensemble's configuration as it is now; empty where there is none, or it cannot be read. */
+  /** Returns the ensemble's current configuration, or an empty string if there is none or it is unreadable. */
   config(): Promise<string> {
     return this.#ensemble.config();
   }
 
-  /** The environment is production if another saved connection marks the same servers as production. */
+  /**
+   * The profile in effect. Its environment is production if another saved connection marks the same servers as
+   * production.
+   */
   get profile(): Profile {
     return this.productionAlias.apply(this.#profile);
   }
 
-  /** The profile's, and those added while a session ran. */
+  /** The credentials of the profile, plus those that were added at runtime. */
   get credentials(): readonly Credentials[] {
     return [...this.#credentials, ...this.#added];
   }
 
-  /** Those that came while a session ran. */
+  /** The credentials that were added at runtime. */
   get added(): readonly Credentials[] {
     return this.#added;
   }
@@ -172,7 +177,7 @@ export class OpenConnection {
     return this.#profile.readOnly && this.writePermit.untilMs === undefined;
   }
 
-  /** Whether its session is over. */
+  /** Whether the session has expired, failed to authenticate or been closed. */
   get ended(): boolean {
     const { state } = this.#client;
     return state === 'expired' || state === 'authFailed' || state === 'closed';
@@ -195,7 +200,7 @@ export class OpenConnection {
       ...(this.#chrootMissing ? { chrootMissing: true } : {}),
       servers: this.servers.map(formatServer),
       ensemble: newsOf(this.#ensemble, this.#saved),
-      // To those who look on it is one outage.
+      // While an expired session is being replaced, report `connecting`, so that the user sees one continuous outage.
       state: this.#renewal.running && client.state === 'expired' ? 'connecting' : client.state,
       server: client.server === null ? null : formatServer(client.server),
       sessionId: client.sessionId,
@@ -212,7 +217,10 @@ export class OpenConnection {
     };
   }
 
-  /** What the session was opened with, but for its looks, which are as they are saved. */
+  /**
+   * The settings with which the session was opened. Fields that need no new session, such as name and colour, have
+   * their saved values.
+   */
   get settings(): SessionSettings {
     return { profile: this.#profile, credentials: this.#credentials, way: this.#waySettings };
   }
@@ -223,17 +231,17 @@ export class OpenConnection {
     this.#stateThrottle.request();
   }
 
-  /** The lab has added a server or taken one away: the session goes on, among these. */
+  /** Updates the server list after a local ensemble has added or removed a server. The session continues. */
   takeServers(connectString: string): void {
     if (!this.ended) this.#ensemble.take(parseConnectString(connectString).servers);
   }
 
-  /** Takes over what may change while it is open: name, colour, environment, read-only. */
+  /** Applies the changes to a saved profile that need no new session: name, colour, environment and read-only. */
   adopt(profile: Profile): void {
     this.#saved = profile;
     const { name, colour, environment, readOnly } = profile;
     if (readOnly !== this.#profile.readOnly) this.writePermit.set(false);
-    // A connect string that only caught up with the ensemble is no reason for a new session.
+    // A connect string that was only updated to match the ensemble does not require a new session.
     const connectString = this.#ensemble.goesBy(profile.connectString)
       ? profile.connectString
       : this.#profile.connectString;
@@ -241,7 +249,7 @@ export class OpenConnection {
     this.#stateThrottle.request();
   }
 
-  /** Remembers credentials that were added to the running session, so that the next one has them too. */
+  /** Records credentials that were added to the running session, so that the next session gets them too. */
   addCredentials(credentials: Credentials): void {
     this.#added = [...this.#added.filter((entry) => !sameUser(entry, credentials)), credentials];
     this.notes.forgetRights();
@@ -249,10 +257,11 @@ export class OpenConnection {
   }
 
   /**
-   * A new session in the place of the present one.
+   * Replaces the current session with a new one.
    *
-   * @param settings the profile's, as they are now; credentials added meanwhile stay, unless the profile has that user
-   * @throws UsageError UnknownConnection when it was closed meanwhile
+   * @param settings The profile's current settings. Credentials added at runtime are retained unless the profile now
+   *   has the same user.
+   * @throws UsageError UnknownConnection if the connection was closed in the meantime.
    */
   async reopen({ profile, credentials, way }: SessionSettings): Promise<void> {
     await this.#endSession();
@@ -358,11 +367,14 @@ export class OpenConnection {
     if (this.#lost.length === 0) this.#renewal.begin();
   }
 
-  /** The client has told the watchers just before (client/api.ts), so that it is known whose watch it was. */
+  /**
+   * Handles a watch event. The client calls the watchers just before this, so it is already known which watch the event
+   * belongs to.
+   */
   #onWatchEvent(event: WatchedEvent): void {
     const { path } = event;
     if (event.type === EventType.None || path === null) return;
-    // Outside of the chroot the path is that of another node.
+    // The configuration znode is outside the chroot. Inside the chroot, the same path refers to a different znode.
     if (this.#ensemble.isOwn(event) && this.#client.chroot !== '') return;
     this.stale.onEvent(event);
     recordWatchEvent(this, event, path);

@@ -1,4 +1,7 @@
-/** Whether a session would be another one by what is saved now: servers, limits, credentials, not how it looks. */
+/**
+ * Detects whether the saved servers, limits or credentials of a profile differ from those of its open session. Display
+ * settings are ignored.
+ */
 
 import type { Profile } from '../../contract/connections.ts';
 import { sameUser, type Credentials } from '../profiles/credentials.ts';
@@ -6,8 +9,10 @@ import type { SessionSecrets } from '../profiles/needs.ts';
 import type { SessionSettings } from './open-connection.ts';
 
 /**
- * @param added credentials that the session was given since it was opened
- * @param secrets as they are known now; null while some have to be asked for: then only the settings count
+ * Whether a new session would use different settings or credentials than the open one.
+ *
+ * @param added The credentials that were added to the session after it was opened.
+ * @param secrets The current secrets. If null, because some are missing, only the settings are compared.
  */
 export function isOutdated(
   open: SessionSettings,

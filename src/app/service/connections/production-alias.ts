@@ -15,7 +15,7 @@ export class ProductionAlias {
     return this.#name === undefined ? {} : { productionAlias: this.#name };
   }
 
-  /** @param profile the settings that the session uses, which may differ from the saved ones */
+  /** @param profile The settings that the session uses, which may differ from the saved ones. */
   update(saved: readonly Profile[], profile: Profile): void {
     const name = findProductionProfile(saved, { ...profile, profile })?.name;
     if (name === this.#name) return;
@@ -23,7 +23,10 @@ export class ProductionAlias {
     this.#onChange();
   }
 
-  /** Returns the profile with the environment that applies, so that every production safeguard covers it. */
+  /**
+   * Returns the profile with its environment set to production if it is an alias of a production connection, so that
+   * all production safeguards apply.
+   */
   apply(profile: Profile): Profile {
     return this.#name === undefined ? profile : { ...profile, environment: 'production' };
   }

@@ -1,20 +1,23 @@
 /**
- * The new session of a connection whose last one expired, without anybody being asked. Must hold: an ensemble that ends
- * every session at once is asked for the next one in peace.
+ * Automatically opens a new session after the previous one has expired. Renewals are rate-limited, so an ensemble that
+ * expires every session immediately is not flooded.
  */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
 
-/** Least time between two of them. By the wall clock: the other one may stand still while a computer sleeps. */
+/**
+ * The minimum time between two renewals. It is measured with the wall clock, because the monotonic clock may stop while
+ * the computer sleeps.
+ */
 const INTERVAL_MS = 10_000;
 
 export interface RenewalParts {
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Opens the new session. @throws Error what stands in the way */
+  /** Opens the new session. Rejects with the reason if that is not possible. */
   readonly renew: () => Promise<unknown>;
-  /** It has the new session, or there is none to be had without somebody's help. */
+  /** Called when the renewal has succeeded, or has failed and needs action by the user. */
   readonly ended: () => void;
 }
 
@@ -28,7 +31,7 @@ export class Renewal {
     this.#parts = parts;
   }
 
-  /** A new session is on its way. */
+  /** Whether a renewal is scheduled or in progress. */
   get running(): boolean {
     return this.#running;
   }
@@ -37,12 +40,12 @@ export class Renewal {
     if (this.#running) return;
     this.#running = true;
     const sinceMs = this.#parts.clock.wallMs() - this.#lastMs;
-    // A clock that was set back is no reason to wait.
+    // Do not wait if the wall clock was set back.
     if (sinceMs < 0 || sinceMs >= INTERVAL_MS) void this.#run();
     else this.#timer = this.#parts.clock.after(INTERVAL_MS - sinceMs, () => void this.#run());
   }
 
-  /** The connection was closed, or somebody was faster. */
+  /** Cancels a scheduled renewal, because the connection was closed or has already been reopened. */
   stop(): void {
     if (this.#timer === null) return;
     this.#timer();

@@ -1,4 +1,4 @@
-/** The command log of one connection: every request that ended, and their sums. */
+/** Records the finished requests of one connection, and their total count and size. */
 
 import type { RequestRecord } from '../../../core/client/api.ts';
 import { REQUEST_ENTRIES_MAX, type RequestEntry } from '../../contract/watches.ts';

@@ -1,10 +1,10 @@
 /**
- * Tells the view that something it has on screen changed, for every read that asked to be told.
+ * Notifies the UI when a znode that it has read with a watch changes.
  *
- * Such a read leaves a one-shot watch, with one watcher for the whole connection. But before 3.9 a server keeps a
- * single mode for a session and a path (ZOOKEEPER-4466; seen on 3.8.0): a one-shot watch turns a persistent one at
- * the same path into a one-shot, silently. So where a person's persistent or recursive watch stands, reads lean on
- * it: its events tell that the screen is stale, and when it goes, the view is told to read again.
+ * Such a read normally sets a one-shot watch, with one watcher for the whole connection. Before 3.9, however, a server
+ * stores only one watch mode per session and path (ZOOKEEPER-4466; seen on 3.8.0), so a one-shot watch silently
+ * downgrades a persistent watch on the same path. Reads therefore set no watch where the user has a persistent or
+ * recursive watch, and use that watch's events instead. When the user's watch is removed, the UI is told to read again.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -25,7 +25,10 @@ const WHAT: Partial<Record<number, What>> = {
   [EventType.NodeChildrenChanged]: 'children',
 };
 
-/** A persistent watch is not armed anew by the view's reading: without a bound its events would be a storm. */
+/**
+ * Events from persistent watches are throttled. Unlike one-shot watches, they keep firing without waiting for the UI to
+ * read again.
+ */
 const COVERED_INTERVAL_MS = 200;
 
 export class StaleTeller {
@@ -42,31 +45,37 @@ export class StaleTeller {
     this.#throttle = createThrottle(clock, COVERED_INTERVAL_MS, () => this.#tellOutstanding());
   }
 
-  /** What a read passes to the client. Undefined where a person's watch sees to it. */
+  /**
+   * Returns the watcher for a read. Returns undefined if no watch is requested or one of the user's watches already
+   * covers the path.
+   */
   watcherFor(path: string, watch: boolean): Watcher | undefined {
     return watch && !this.#watches.covers(path) ? this.#watcher : undefined;
   }
 
-  /** An event of any watch: tells it to the reads that lean on it. */
+  /** Handles an event from any watch, and marks paths as stale if they rely on one of the user's watches. */
   onEvent(event: WatchedEvent): void {
     const { type, path } = event;
     const what = WHAT[type];
     if (path === null || what === undefined) return;
     if (this.#watches.covers(path)) this.#add(path, what);
     if (what !== 'created' && what !== 'deleted') return;
-    // A recursive watch is not told of changes of a list, only of the children that come and go.
+    // A recursive watch gets no NodeChildrenChanged events, only NodeCreated and NodeDeleted for the children.
     const parent = parentPath(path);
     if (parent !== null && this.#watches.covers(parent)) this.#add(parent, 'children');
   }
 
-  /** A person's watch went: what is on screen has to be read again, to be watched again. */
+  /**
+   * Marks a path as stale after the user's watch on it was removed, so that the UI reads it again and sets its own
+   * watch.
+   */
   uncovered(path: string): void {
     if (this.#watches.covers(path)) return;
     this.#add(path, 'data');
     this.#add(path, 'children');
   }
 
-  /** Nothing stands any more. */
+  /** Drops the pending notifications after the session has ended. */
   forgetAll(): void {
     this.#outstanding.clear();
   }
@@ -75,7 +84,9 @@ export class StaleTeller {
     this.#throttle.stop();
   }
 
-  /** One and the same function for all reads, so that reading a path twice before its watch fired does not add another. */
+  /**
+   * All reads share this function, so reading a path twice before its watch fires does not register a second watcher.
+   */
   readonly #watcher: Watcher = ({ type, path }) => {
     const what = WHAT[type];
     if (what !== undefined && path !== null) this.#tell('tree.stale', { connectionId: this.#connectionId, path, what });

@@ -15,7 +15,11 @@ export interface WatchFeedDeps {
   readonly notes: ConnectionNotes;
 }
 
-/** @param path the event's path; events without one are session events and do not belong here */
+/**
+ * Adds a watch event to the feed.
+ *
+ * @param path The event's path. Events without a path are session events and must not be passed here.
+ */
 export function recordWatchEvent(connection: WatchFeedDeps, event: WatchedEvent, path: string): void {
   const { server } = connection.client;
   const watch = connection.watches.takeFired(event);

@@ -1,4 +1,4 @@
-/** The way to the servers of a profile. */
+/** Opens the route to a profile's servers, sets up its SASL login, and classifies route failures. */
 
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { digestMd5Login, type SaslLogin } from '../../../core/client/sasl.ts';
@@ -12,9 +12,10 @@ import type { QuestionsService } from '../questions/questions-service.ts';
 export type WayPorts = Pick<Ports, 'transport' | 'openWay'>;
 
 /**
- * Who logs in by SASL on each connection; undefined for nobody.
+ * Creates the SASL login (Kerberos or DIGEST-MD5) for a route's settings, or returns undefined if none is configured.
  *
- * @throws UsageError NoMd5 where this machine refuses the digest; KerberosFailed where the host has no Kerberos
+ * @throws UsageError NoMd5 if MD5 is unavailable on this machine, or KerberosFailed if the host does not support
+ *   Kerberos.
  */
 export function saslLoginOf(
   { digests, random, kerberos }: Pick<Ports, 'digests' | 'random' | 'kerberos'>,
@@ -29,7 +30,7 @@ export function saslLoginOf(
     : digestMd5Login({ digests, random, user: access.sasl.user, password: secrets.sasl ?? '' });
 }
 
-/** A host, or a server behind it, that may come back by itself. */
+/** Tunnel failures that can resolve themselves, because the tunnel host or the server behind it may come back. */
 const TUNNEL_WEATHER: readonly string[] = [
   'BastionSilent',
   'BastionRefused',
@@ -42,18 +43,25 @@ const TUNNEL_WEATHER: readonly string[] = [
   'PodUnreachable',
 ];
 
-/** Whether a way ended at something that no patience mends: a certificate, a file, a login that was refused, a port of something else. */
+/**
+ * Whether a route failure needs action by the user because retrying cannot fix it. Examples are a bad certificate or
+ * file, a rejected SSH login, and a port that serves HTTP.
+ */
 export function needsPerson({ layer, code }: WayFailure): boolean {
   return layer === 'tls' || code === 'SpeaksHttp' || (layer === 'tunnel' && !TUNNEL_WEATHER.includes(code));
 }
 
-/** Who is asked on the way, and where a password goes that the person wants kept. */
+/** The services that a route uses to prompt the user and to store a password that the user wants saved. */
 export interface WayHelpers {
   readonly questions: QuestionsService;
   readonly profiles: Pick<ProfilesService, 'keepSecret'>;
 }
 
-/** @param profileId null: it is not saved yet, and nothing can be kept for it */
+/**
+ * Creates the callbacks with which a route prompts the user and stores passwords.
+ *
+ * @param profileId Null if the profile is not saved yet. Passwords cannot be stored in that case.
+ */
 export function helpOf(
   { questions, profiles }: WayHelpers,
   profileId: string | null,
@@ -68,9 +76,9 @@ export function helpOf(
 type Told<Result> = (failure: WayFailure, reason: string, server: ServerAddress) => Result;
 
 /**
- * The same transport; whoever asks is told of each way that ended at something known.
+ * Wraps a transport and calls `onFailure` for each connection that ends with a classified route failure.
  *
- * @param speaks called whenever a server says something
+ * @param onServerData Called whenever a server sends data.
  */
 export function heardTransport(transport: Transport, told: Told<void>, speaks?: () => void): Transport {
   return {
@@ -91,10 +99,12 @@ export function heardTransport(transport: Transport, told: Told<void>, speaks?: 
 }
 
 /**
- * Finds out that every server of an ensemble refuses on the way: seen with the first bytes, long before a session is late.
+ * Detects that every server of an ensemble has failed permanently. This shows with the first bytes, long before the
+ * wait for a session would time out.
  *
- * @param judge what is to be said of an end that no patience mends; null: of another one
- * @returns the transport to use, and what was said of each server once it is as many; null once one of them speaks
+ * @param classify Describes a permanent failure, and returns null for a transient one.
+ * @returns The transport to use, and a promise that resolves with all descriptions once every server has failed, or
+ *   with null once a server sends data.
  */
 export function hearRefusals<Refusal>(
   transport: Transport,
@@ -112,7 +122,9 @@ export function hearRefusals<Refusal>(
   return { transport: heardTransport(transport, ended, () => tell(null)), refusals };
 }
 
-/** Opens a way; the one who does closes it. */
+/**
+ * Opens a route, or uses the default transport if the host does not support routes. The caller must close the result.
+ */
 export function openWay({ transport, openWay: open }: WayPorts, settings: WaySettings): Way {
   return open === undefined ? { transport, close: () => undefined } : open(settings);
 }

@@ -1,4 +1,4 @@
-/** Writes on a read-only connection, for a few minutes. Must hold: it is never saved, and it ends by itself. */
+/** Allows writes on a read-only connection for a few minutes. The permit is never saved and expires automatically. */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
 import { WRITE_PERMIT_MINUTES } from '../../contract/connections.ts';
@@ -16,7 +16,10 @@ export class WritePermit {
     this.#changed = changed;
   }
 
-  /** When it ends, by the wall clock, since timers stand still while a laptop sleeps; undefined: it does not hold. */
+  /**
+   * The time at which the permit expires, or undefined if it is not active. It uses the wall clock, because timers stop
+   * while a laptop sleeps.
+   */
   get untilMs(): number | undefined {
     return this.#clock.wallMs() < this.#untilMs ? this.#untilMs : undefined;
   }

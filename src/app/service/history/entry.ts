@@ -1,4 +1,7 @@
-/** A node as it was, as a line of an operation's file: JSON, with data in base64 and 64-bit values in decimal. */
+/**
+ * Serializes the previous state of a znode as one JSON line of an operation's file. Data is base64, and 64-bit values
+ * are decimal strings.
+ */
 
 import * as v from 'valibot';
 import { crc32Text } from '../../../core/base/checksum.ts';
@@ -41,18 +44,20 @@ const EntryLine = v.object({
   restores: v.optional(v.string()),
 });
 
-/** The last field of a line is the CRC-32 of the text before it. Lines of older releases do not have it. */
+/**
+ * The last field of a line is the CRC-32 of the text before it. Lines written by older releases do not have this field.
+ */
 const CHECKSUM_FIELD = ',"crc":';
 
-/** What a journal keeps of one node. */
+/** The state of one znode before a write, as recorded in the undo journal. */
 export interface KeptImage extends BeforeImage {
-  /** The print of the data, or the ACL, that was written in its place; null where it is not known. */
+  /** The hash of the data or ACL that replaced this state, or null if it is unknown. */
   readonly after: string | null;
   /** For a znode that an undo recreated: the czxid of the deleted znode, in decimal. */
   readonly restores?: string | undefined;
 }
 
-/** One line, without its end. */
+/** Formats an entry as one line, without a line ending. */
 export function entryLine(image: KeptImage, base64: Base64): string {
   const { stat, data, ttlMs, ...rest } = image;
   const plain = Object.fromEntries(
@@ -70,7 +75,11 @@ export function entryLine(image: KeptImage, base64: Base64): string {
   return `${fields}${CHECKSUM_FIELD}${crc32Text(fields)}}`;
 }
 
-/** Reads a line. @throws UsageError HistoryDamaged */
+/**
+ * Parses one line of an operation's file.
+ *
+ * @throws UsageError HistoryDamaged if the line is malformed or its checksum is wrong.
+ */
 export function parseEntry(text: string, base64: Base64): KeptImage {
   const damaged = (): UsageError => new UsageError('HistoryDamaged', 'the journal of this operation cannot be read');
   const checksumAt = text.lastIndexOf(CHECKSUM_FIELD);

@@ -1,4 +1,4 @@
-/** The handlers of `history.*`. */
+/** Handles the `history.*` calls. */
 
 import type { HistoryOperation } from '../../contract/history.ts';
 import { isWithin } from '../../../core/model/zpath.ts';
@@ -71,7 +71,10 @@ export function historyHandlers(parts: HistoryParts): HandlersOf<Names> {
   };
 }
 
-/** An operation on many nodes is known by its topmost one. */
+/**
+ * Whether an operation may have affected `path`, or also its descendants if `below` is true. An operation on several
+ * znodes is indexed only by its topmost path, so it matches every path in that subtree.
+ */
 export function touches(operation: HistoryOperation, path: string | null, below: boolean): boolean {
   if (path === null || operation.path === path) return true;
   const { renamedTo } = operation;

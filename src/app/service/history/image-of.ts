@@ -11,7 +11,7 @@ import { readWhole } from '../nodes/whole-node.ts';
 /** The `after` value that marks a placeholder: an entry for a znode that could not be read. */
 const UNREADABLE = 'unreadable';
 
-/** Stands in for a stat that is not known. No znode except the root has the czxid 0. */
+/** A placeholder for an unknown stat. No znode except the root has the czxid 0. */
 export const UNKNOWN_STAT: Stat = {
   czxid: 0n,
   mzxid: 0n,
@@ -27,10 +27,11 @@ export const UNKNOWN_STAT: Stat = {
 };
 
 /**
- * Reads a znode with its ACL. The image for an ACL change needs no data, so ADMIN without READ is enough for it.
+ * Reads a znode with its ACL. The image for an ACL change needs no data, so ADMIN permission without READ is enough in
+ * that case.
  *
- * @returns null if the znode does not exist or cannot be read
- * @throws KeeperError other than NoNode and NoAuth; a transient error; CancelledError
+ * @returns null if the znode does not exist or cannot be read.
+ * @throws KeeperError other than NoNode and NoAuth, a transient error, or CancelledError.
  */
 export async function imageOf(
   client: ZooKeeper,
@@ -43,9 +44,9 @@ export async function imageOf(
 }
 
 /**
- * Like `imageOf`, but returns a placeholder for a znode that cannot be read, so that undo can report it.
+ * Like `readBeforeImage`, but returns a placeholder for a znode that cannot be read, so that undo can report it.
  *
- * @returns null if the znode does not exist
+ * @returns null if the znode does not exist.
  */
 export async function imageOrPlaceholder(
   client: ZooKeeper,
@@ -67,7 +68,7 @@ export async function imageOrPlaceholder(
 
 export const isPlaceholder = (image: BeforeImage): boolean => image.after === UNREADABLE;
 
-/** Why undo will not be able to restore this image, or null if it can. */
+/** Returns the reason why undo cannot restore this image, or null if it can. */
 export function findUndoObstacle(image: BeforeImage): 'notRecorded' | 'ephemeral' | 'aclMasked' | null {
   if (image.action === 'delete' && image.kind === 'ephemeral') return 'ephemeral';
   if (isPlaceholder(image)) return 'notRecorded';
@@ -75,7 +76,7 @@ export function findUndoObstacle(image: BeforeImage): 'notRecorded' | 'ephemeral
   return image.acl === null || image.aclMasked ? 'aclMasked' : null;
 }
 
-/** Builds the entry for a znode about which History knows too little to undo the change. */
+/** Builds the journal entry for a znode about which too little is known to undo the change. */
 export function toPlaceholder(path: string, action: BeforeImage['action'], stat: Stat): BeforeImage {
   return { ...toAclImage(path, null, stat), action, aclMasked: true, after: UNREADABLE };
 }

@@ -1,7 +1,8 @@
 /**
- * What this app overwrote and deleted, on disk before it did. One file for each operation, and an index of them all.
- * Must hold: `keep` resolves only when the images would survive a power cut; what does not fit any more goes oldest
- * first, and never the operation that is under way, nor the newest; what cannot be read does not keep the rest away.
+ * The undo journal stores znodes on disk before the app overwrites or deletes them. It has one file per operation and
+ * an index of all operations. `keep` resolves only once the images would survive a power failure. When the journal is
+ * full, the oldest operations are evicted, but never the newest one or one in progress. An unreadable operation does
+ * not affect the others.
  */
 
 import * as v from 'valibot';
@@ -18,19 +19,23 @@ import { OperationWriter } from './operation-writer.ts';
 
 export type { OpenOperation } from './operation-writer.ts';
 
-/** Bytes of all operations together; the oldest are forgotten beyond it, but for the newest one. */
+/**
+ * The size limit for all operations together. Above it, the oldest operations are evicted, but never the newest one.
+ */
 export const HISTORY_BYTES_MAX = 200 * 1024 * 1024;
 export const HISTORY_OPERATIONS_MAX = 5_000;
-/** Creates beyond this number are dropped first, so that a script cannot evict the copies of deleted data. */
+/**
+ * Create operations beyond this number are evicted first, so that a script cannot push out the copies of deleted data.
+ */
 const PROTECTED_CREATES_MAX = 1_000;
 export const HISTORY_INDEX = 'index.log';
-/** The index is written anew when it has this many times as many lines as there are operations. */
+/** The index is compacted when it has more than this many lines per operation. */
 const INDEX_SLACK = 8;
 const INDEX_LINES_MIN = 1_000;
 
 type Operation = HistoryOperation;
 
-/** What an operation is begun with. */
+/** The metadata that is needed to begin an operation in the journal. */
 export type OperationFacts = Pick<
   Operation,
   'ensemble' | 'profileId' | 'kind' | 'path' | 'below' | 'renamedTo' | 'job'
@@ -76,9 +81,9 @@ export class Journal {
   }
 
   /**
-   * Begins an operation. Nothing is written before the first node is kept.
+   * Begins an operation. Nothing is written to disk until its first znode is recorded.
    *
-   * @throws UsageError FileFailed when the journal cannot be read: then nothing may be overwritten
+   * @throws UsageError FileFailed if the journal cannot be read. The caller must not overwrite anything in that case.
    */
   async begin(facts: OperationFacts): Promise<OperationWriter> {
     await this.#load();
@@ -92,7 +97,7 @@ export class Journal {
     });
   }
 
-  /** Newest first. */
+  /** Returns all operations, newest first. */
   async operations(): Promise<readonly Operation[]> {
     await this.#load();
     return [...this.#known.values()].map(({ operation }) => operation).reverse();
@@ -105,7 +110,7 @@ export class Journal {
     return bytes;
   }
 
-  /** @throws UsageError UnknownOperation */
+  /** @throws UsageError UnknownOperation if the journal does not have the operation. */
   async get(operationId: string): Promise<{ readonly operation: Operation; readonly undone: ReadonlySet<number> }> {
     await this.#load();
     const known = this.#known.get(operationId);
@@ -114,9 +119,10 @@ export class Journal {
   }
 
   /**
-   * The entries of an operation in the order of writing, each with its line number. Damaged lines are skipped.
+   * Yields the entries of an operation in the order in which they were written, each with its line number. Damaged
+   * lines are skipped.
    *
-   * @throws UsageError UnknownOperation, FileFailed
+   * @throws UsageError UnknownOperation or FileFailed.
    */
   async *entries(operationId: string): AsyncGenerator<KeptImage & { readonly index: number }> {
     let index = 0;
@@ -127,7 +133,11 @@ export class Journal {
     }
   }
 
-  /** The unparsed lines of an operation. @throws UsageError UnknownOperation, FileFailed */
+  /**
+   * Yields the unparsed lines of an operation.
+   *
+   * @throws UsageError UnknownOperation or FileFailed.
+   */
   async *lines(operationId: string): AsyncGenerator<string> {
     await this.get(operationId);
     const log = this.#log(operationId);
@@ -138,7 +148,11 @@ export class Journal {
     }
   }
 
-  /** These entries were put back. @param whole whether nothing of the operation is left to be undone */
+  /**
+   * Records that these entries have been undone.
+   *
+   * @param whole Whether the operation is now completely undone.
+   */
   async markUndone(operationId: string, indexes: readonly number[], whole: boolean): Promise<void> {
     const known = this.#known.get(operationId);
     if (known === undefined) return;
@@ -148,7 +162,11 @@ export class Journal {
     this.#parts.onChanged(known.operation);
   }
 
-  /** Forgets operations for good. @param operationIds null: all that are not under way */
+  /**
+   * Permanently deletes operations, except those in progress.
+   *
+   * @param operationIds The operations to delete, or null for all.
+   */
   async forget(operationIds: readonly string[] | null): Promise<void> {
     await this.#load();
     const ids = (operationIds ?? [...this.#known.keys()]).filter((id) => this.#known.has(id) && !this.#open.has(id));
@@ -158,7 +176,7 @@ export class Journal {
     this.#parts.onForgotten(operationIds === null ? null : ids);
   }
 
-  /** For the operation being written. */
+  /** Adds an operation to the index and returns its log file. Only OperationWriter calls this. */
   async start(operation: Operation): Promise<AppendLog> {
     this.#open.add(operation.operationId);
     await this.#write({ op: toStored(operation) }).catch((error: unknown) => {
@@ -168,7 +186,10 @@ export class Journal {
     return this.#log(operation.operationId);
   }
 
-  /** For the operation being written: it is over. What cannot be written down of that is logged: the images are safe. */
+  /**
+   * Records the end of an operation. Only OperationWriter calls this. A disk error is only logged, because the images
+   * are already durable.
+   */
   async finish(log: AppendLog, operation: Operation, fileBytes: number): Promise<void> {
     const { operationId, nodes, bytes } = operation;
     const pathChanged = this.#known.get(operationId)?.operation.path !== operation.path;
@@ -221,7 +242,7 @@ export class Journal {
       if (known.operation.state === 'kept') await this.#tryRecount(operationId, known);
   }
 
-  /** One operation that cannot be read is no reason to keep nothing any more. */
+  /** Errors are only logged, because one unreadable operation must not disable the whole journal. */
   async #tryRecount(operationId: string, known: Known): Promise<void> {
     try {
       await this.#recount(operationId, known);
@@ -231,7 +252,7 @@ export class Journal {
     }
   }
 
-  /** @returns null for a damaged line */
+  /** @returns null if the line is damaged. */
   parse(line: string, operationId: string): KeptImage | null {
     try {
       return parseEntry(line, this.#parts.base64);
@@ -242,7 +263,10 @@ export class Journal {
     }
   }
 
-  /** The app ended in the middle of it: what was kept is counted, whether it took place is not known. */
+  /**
+   * Counts the entries of an operation that was interrupted when the app exited. Whether its writes were applied is
+   * unknown.
+   */
   async #recount(operationId: string, known: Known): Promise<void> {
     const log = this.#log(operationId);
     let nodes = 0;
@@ -279,7 +303,9 @@ export class Journal {
     }
   }
 
-  /** The index is written anew from what is known, so only when that has every line. */
+  /**
+   * Appends a line to the index. Compaction rewrites the index from memory, so it runs only when no append is pending.
+   */
   async #write(line: IndexLine): Promise<void> {
     this.#indexLines++;
     this.#linesUnderWay++;
@@ -320,7 +346,7 @@ export class Journal {
     }
     let bytes = await this.bytesOnDisk();
     const gone: string[] = [];
-    // The newest is what a person most likely wants back, however large it is.
+    // Never evict the newest operation, however large it is. The user is most likely to want to undo that one.
     for (const [id, { fileBytes }] of [...this.#known].slice(0, -1)) {
       if (bytes <= bytesMax && this.#known.size - gone.length <= HISTORY_OPERATIONS_MAX) break;
       if (this.#open.has(id)) continue;
@@ -331,7 +357,7 @@ export class Journal {
   }
 }
 
-/** Older releases skip an index line of an unknown kind, so a create is stored as a job, which they can undo. */
+/** Older releases skip index lines of an unknown kind, so a create is stored as a transfer job, which they can undo. */
 const toStored = (operation: Operation): Operation =>
   operation.kind === 'create' ? { ...operation, kind: 'transfer', job: 'create' } : operation;
 

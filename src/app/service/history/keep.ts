@@ -1,4 +1,4 @@
-/** One write of one node, with the node in the journal before it. */
+/** Records a single znode in the undo journal before it is overwritten. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Acl } from '../../../core/model/acl.ts';
@@ -11,22 +11,22 @@ import { aclPrint, dataPrint } from '../../../core/transfer/prints.ts';
 import { imageOrPlaceholder, isPlaceholder } from './image-of.ts';
 import type { Journal, OpenOperation } from './journal.ts';
 
-/** What is about to be written, and over which version of which node. */
+/** A change that is about to be written, with the identity and version of the znode that it expects to replace. */
 export type Change = { readonly shown?: Pick<Stat, 'czxid' | 'ctime'> | undefined } & (
   | { readonly action: 'setData'; readonly version: number; readonly data: Uint8Array | null }
   | { readonly action: 'setAcl'; readonly aversion: number; readonly acl: readonly Acl[] }
 );
 
-/** The znode was changed or replaced since it was shown. Nothing was written. */
+/** Thrown if the znode was changed or recreated after the user saw it. Nothing has been written. */
 export class OtherNode extends Error {}
 
 export interface Kept {
   readonly tools: TransferTools;
   /**
-   * Records the znode in the journal, and then runs the write. A write that could not be undone is refused.
+   * Records the znode in the journal, and then runs the write. A write that could not be undone is refused. Errors from
+   * `write` propagate.
    *
-   * @throws OtherNode; KeeperError NoNode, NoAuth; UsageError NotUndoable, FileFailed: in these cases nothing was
-   *   sent; what the write throws
+   * @throws OtherNode, KeeperError NoNode or NoAuth, or UsageError NotUndoable or FileFailed, before the write is sent.
    */
   whileKept<T>(
     connection: OpenConnection,
@@ -37,11 +37,17 @@ export interface Kept {
   ): Promise<T>;
 }
 
-/** Whether a write that failed may have taken effect: a refusal changed nothing; what was lost on the way may have. */
+/**
+ * Whether a failed write may still have been applied. A server error means that nothing changed, but after a lost
+ * connection the outcome can be unknown.
+ */
 export const mayHaveWritten = (error: unknown): boolean =>
   !(error instanceof KeeperError || (error instanceof ZooError && error.retrySafe));
 
-/** Runs a write once what it changes is in the journal, which forgets it again when certainly nothing was written. */
+/**
+ * Records the affected znodes in the journal, and then runs a write. The journal operation is deleted again if the
+ * write certainly had no effect.
+ */
 export async function whileRecorded<T>(
   journal: Journal,
   about: Parameters<Journal['begin']>[0],
@@ -71,7 +77,7 @@ export function createKept(journal: Journal, tools: TransferTools): Kept {
       const image = await imageOrPlaceholder(client, path, change.action, signal);
       if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
       if (isPlaceholder(image)) {
-        // ADMIN is enough to read an ACL, so the server would refuse to set this one.
+        // ADMIN permission is enough to read an ACL. The session lacks it, so the server would reject setACL too.
         if (change.action === 'setAcl') throw new KeeperError(ErrorCode.NoAuth, path);
         throw new UsageError('NotUndoable', `${path} cannot be read, so History cannot record its value`);
       }

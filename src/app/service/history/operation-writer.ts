@@ -6,19 +6,32 @@ import type { BeforeImage, BeforeSink } from '../../../core/transfer/api.ts';
 import type { AppendLog, Base64 } from '../../../core/transfer/ports.ts';
 import { entryLine, parseEntry } from './entry.ts';
 
-/** Withdrawn images stay in a larger operation, because removing them rewrites the file from memory. */
+/**
+ * Withdrawn images are not removed from a file larger than this, because removing them loads the whole file into
+ * memory.
+ */
 const REWRITTEN_BYTES = 32 * 1024 * 1024;
 
-/** One operation being written down. */
+/** A journal operation to which before-images are still being added. */
 export interface OpenOperation extends BeforeSink {
   readonly operationId: string;
-  /** Nodes that are kept so far. */
+  /** The number of znodes recorded so far. */
   readonly nodes: number;
-  /** @param after see KeptImage; what an image says of itself goes before */
+  /**
+   * Durably records before-images.
+   *
+   * @param after The hash of the new value (see JournalEntry). An image's own `after` takes precedence.
+   */
   keep(images: readonly BeforeImage[], after?: string | null): Promise<void>;
-  /** The image goes at the end: History would call the node changed, and it is not. */
+  /**
+   * Marks an image for removal when the operation ends. Use this if the write did not happen, so that History does not
+   * list the znode as changed.
+   */
   withdraw(path: string, action: BeforeImage['action']): void;
-  /** It is over. One that kept nothing leaves nothing; called again, it does nothing. Never rejects. */
+  /**
+   * Ends the operation. An operation without entries is not retained. Repeated calls do nothing, and the promise never
+   * rejects.
+   */
   end(): Promise<void>;
 }
 
@@ -49,7 +62,11 @@ export class OperationWriter implements OpenOperation {
     return this.#operation.nodes;
   }
 
-  /** Adds the operation to the index. `keep` does this itself. @throws UsageError FileFailed */
+  /**
+   * Adds the operation to the index and opens its file. `keep` calls this automatically.
+   *
+   * @throws UsageError FileFailed if the index cannot be written.
+   */
   open(): Promise<AppendLog> {
     this.#log ??= this.#journal.start(this.#operation).catch((error: unknown) => {
       this.#log = null;
@@ -99,7 +116,7 @@ export class OperationWriter implements OpenOperation {
       }
       await log.replace(lines);
     } catch (error) {
-      // The file is as it was: too much in it does no harm.
+      // The file is unchanged, and its extra entries are harmless.
       if (error instanceof ZooError) return;
       throw error;
     }

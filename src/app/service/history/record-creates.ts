@@ -35,7 +35,10 @@ export interface CreateRecorder {
   addUnnamed(prefix: string): void;
 }
 
-/** Records images of a write that has succeeded. A disk error is only logged, or the caller would repeat the write. */
+/**
+ * Records the images of a write that has already succeeded. A disk error is only logged, because throwing would make
+ * the caller repeat the write.
+ */
 export async function keepAfterWrite(
   journal: Journal,
   operation: OpenOperation,
@@ -63,10 +66,10 @@ export function toUnnamedCreateImage(prefix: string): BeforeImage {
 }
 
 /**
- * Runs `create` and records every znode that it adds as one History operation, even if `create` fails halfway.
- * Undo deletes those znodes unless another client has changed them or added children.
+ * Runs `create` and records every znode that it adds as one History operation, even if `create` fails halfway. Undo
+ * deletes those znodes unless another client has changed them or added children. Errors from `create` propagate.
  *
- * @throws UsageError FileFailed if the journal cannot be read or written; whatever `create` throws
+ * @throws UsageError FileFailed if the journal cannot be read or written.
  */
 export async function recordCreates<T>(
   { journal, tools }: { readonly journal: Journal; readonly tools: TransferTools },
@@ -74,7 +77,7 @@ export async function recordCreates<T>(
   create: (recorder: CreateRecorder) => Promise<T>,
 ): Promise<T> {
   const operation = await journal.begin({ ...about, kind: 'create' });
-  // Opening the file first means that a failing disk refuses the create, as it does for every other write.
+  // Open the file first, so that a disk failure prevents the create, as it does for every other write.
   await operation.open();
   const images: BeforeImage[] = [];
   const add = (znode: CreatedZnode): void => void images.push(toCreateImage(tools, znode));

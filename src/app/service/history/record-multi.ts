@@ -32,8 +32,9 @@ export interface MultiDeps {
 }
 
 /**
- * Reads the before-images of a transaction. An operation that accepts any version is tied to the version of its image,
- * because a write between the read and the transaction would otherwise be lost without a trace in History.
+ * Reads the before-images of a transaction. An operation with version -1 is pinned to the version of its image.
+ * Otherwise a write by another client between the read and the transaction would be overwritten without a record in
+ * History.
  */
 export async function prepareTransaction(
   { client, tools, signal }: Omit<MultiDeps, 'journal'>,
@@ -67,10 +68,11 @@ export async function prepareTransaction(
 }
 
 /**
- * Sends the transaction once its before-images are durable, and then records the znodes that it created.
+ * Sends the transaction once its before-images are durable, and then records the znodes that it created. Errors from
+ * `multi` propagate.
  *
- * @param onRecorded receives the id of the operation if History has one afterwards, also when the reply was lost
- * @throws UsageError FileFailed if the journal cannot be written, and then nothing was sent; what `multi` throws
+ * @param onRecorded Receives the operation's id if it remains in History, even if the reply was lost.
+ * @throws UsageError FileFailed if the journal cannot be written. Nothing has been sent in that case.
  */
 export async function sendRecordedMulti(
   { journal, tools, client, signal }: MultiDeps,
@@ -103,11 +105,18 @@ export async function sendRecordedMulti(
 type CreateOp = Extract<MultiOp, { request: { acl: unknown } }>;
 const isCreate = (op: MultiOp): op is CreateOp => 'acl' in op.request;
 
-/** The path of a sequential create is only a prefix, and may be the path of another znode. */
+/**
+ * Whether an operation creates a sequential znode. Its path is then only a prefix, which may equal the path of another
+ * znode.
+ */
 export const isSequentialCreate = (op: MultiOp): boolean =>
   isCreate(op) && isSequential(op.request.flags as CreateMode);
 
-/** The znodes that exist after the transaction because of it. @param answer null if the reply was lost */
+/**
+ * Returns the journal entries for the znodes that the transaction created and did not delete again.
+ *
+ * @param response Null if the reply was lost.
+ */
 function listCreated(tools: TransferTools, ops: readonly MultiOp[], answer: MultiReply | null): BeforeImage[] {
   const created = new Map<string, { data: Uint8Array | null; acl: readonly Acl[]; kind: BeforeImage['kind'] }>();
   const unnamed: BeforeImage[] = [];

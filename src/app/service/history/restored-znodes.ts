@@ -1,4 +1,7 @@
-/** Recognizes a znode that an earlier undo recreated. It has a new czxid, like one that another client recreated. */
+/**
+ * Recognizes znodes that an earlier undo recreated. Such a znode has a new czxid, so it would otherwise look like one
+ * that another client recreated.
+ */
 
 import { ZooError } from '../../../core/model/errors.ts';
 import { isWithin } from '../../../core/model/zpath.ts';
@@ -36,7 +39,8 @@ async function readOrigins(journal: Journal, operationId: string, root: string):
         if (restores !== undefined) origins.set(`${stat.czxid} ${path}`, restores);
       }
     } catch (error) {
-      // Without this operation its znodes count as another client's, which is the safe assumption.
+      // If this operation is unreadable, its znodes are treated as created by another client, which is the safe
+      // assumption.
       if (!(error instanceof ZooError)) throw error;
     }
   }

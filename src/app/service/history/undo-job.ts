@@ -26,12 +26,12 @@ import { isRestored, skipped, succeeded, type UndoOutcome } from './undo-rules.t
 export interface UndoWork {
   readonly journal: Journal;
   readonly operationId: string;
-  /** The topmost path of the operation: items are relative to it. */
+  /** The topmost path of the operation. The paths of job items are relative to it. */
   readonly path: string;
-  /** Null: all of them. */
+  /** The indexes of the entries to undo, or null for all entries. */
   readonly indexes: ReadonlySet<number> | null;
   readonly conflicts: 'leave' | 'overwrite';
-  /** What the undo itself overwrites. */
+  /** The journal operation that records what the undo itself overwrites. */
   readonly own: OpenOperation;
   readonly source: EndpointSource;
 }
@@ -44,10 +44,10 @@ export interface UndoDeps {
   readonly observer?: UndoObserver;
 }
 
-/** Receives the details that job items do not have. */
+/** Receives details of an undo that its job items do not include. */
 export interface UndoObserver {
   onPlan(plan: UndoPlan): void;
-  /** Called for each znode that the operation had created, in addition to its item. */
+  /** Called for each znode that the original operation created, in addition to the znode's job item. */
   onCreatedZnode(outcome: UndoOutcome): void;
 }
 
@@ -57,12 +57,12 @@ const PROGRESS_INTERVAL_MS = 250;
 /** These failures can result from an ACL that has not been restored yet. */
 const ACL_DEPENDENT_REASONS = ['NoAuth', 'parentMissing', 'hasChildren', 'sourceNotRestored', 'exists'];
 
-/** The path that contains every znode of an operation. */
+/** Returns the root of the subtree that contains every znode of an operation. */
 export function findUndoRoot({ path, renamedTo }: HistoryOperation): string {
   return renamedTo === undefined ? path : topOf([path, renamedTo]);
 }
 
-/** Makes the job; nothing happens before `run`. */
+/** Creates an undo job. It does nothing until `run` is called. */
 export function createUndoJob(work: UndoWork, deps: UndoDeps): Job {
   return new UndoJob(work, deps);
 }
@@ -82,7 +82,10 @@ class UndoJob implements Job {
   readonly #recorder: UndoRecorder;
   #plan: UndoPlan | null = null;
   #undoneEarlier: ReadonlySet<number> = new Set();
-  /** Whether the created znodes are copies of the deleted ones, which must stay while an original is missing. */
+  /**
+   * Whether the operation was a rename or move. Its created znodes are then copies, which must not be deleted while an
+   * original is still missing.
+   */
   #protectsCopies = false;
   readonly #missingOriginals = new Set<number>();
   /** ACLs that are restored after everything else, and the entries that are retried after them. */
@@ -148,7 +151,8 @@ class UndoJob implements Job {
     return {
       state: this.#ended,
       failure: failure instanceof CancelledError ? null : failure,
-      // Undo again from History: what is back already counts as the same.
+      // Instead of resuming, the user runs the undo again from History. Entries that are already restored are then
+      // reported as unchanged.
       resumable: false,
       progress: this.progress,
       zxidBefore: null,
@@ -209,7 +213,7 @@ class UndoJob implements Job {
     );
   }
 
-  /** Runs the entries in order, and those of one stage and depth concurrently. */
+  /** Undoes the entries in order. Entries with the same stage and depth run concurrently. */
   async #undoEntries(context: UndoContext, entries: readonly PlannedEntry[]): Promise<void> {
     const running = new Set<Promise<void>>();
     const failures: unknown[] = [];
@@ -275,7 +279,7 @@ class UndoJob implements Job {
     const undone = new Set([...this.#undoneEarlier, ...this.#undone]);
     const whole = this.#plan?.damaged === 0 && this.#plan.required.every((index) => undone.has(index));
     try {
-      // This comes first, because ending the undo's own operation may evict the one that it undid.
+      // Mark the entries first, because ending the undo's own journal operation may evict the original operation.
       if (this.#undone.length > 0 || whole) await journal.markUndone(operationId, this.#undone, whole);
     } finally {
       await this.#recorder.end();

@@ -1,6 +1,6 @@
 /**
- * Undoes one journal entry. Every write names the version that was read and is recorded first. After a lost reply it is
- * sent again only if the znode is exactly as it was before, so it is applied at most once.
+ * Undoes one journal entry. Each write is recorded in the journal first and is conditional on the version that was
+ * read. After a lost reply, the write is resent only if the znode is unchanged, so it is applied at most once.
  */
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
@@ -31,7 +31,7 @@ export interface UndoContext extends UndoRules {
   readonly endpoint: Endpoint;
   readonly recorder: UndoRecorder;
   readonly wasRestored: RestoredCheck;
-  /** The last transaction before the undo began. */
+  /** The zxid of the last transaction before the undo began. */
   readonly startZxid: bigint;
 }
 
@@ -40,8 +40,10 @@ const BACKOFF_MS = 200;
 const INVERSE_ACTIONS = { create: 'remove', delete: 'create', setData: 'change', setAcl: 'change' } as const;
 
 /**
- * @returns `defer` for an ACL that has to wait until data and children are restored
- * @throws ZooError if the ensemble stays unreachable, or the journal cannot be written
+ * Reverts the change that one entry recorded.
+ *
+ * @returns The outcome, or `defer` for an ACL that must wait until data and children are restored.
+ * @throws ZooError if the ensemble stays unreachable or the journal cannot be written.
  */
 export async function undoNode(context: UndoContext, entry: KeptImage): Promise<UndoOutcome | 'defer'> {
   const undo = new NodeUndo(context, entry);
@@ -65,7 +67,7 @@ class NodeUndo {
   readonly #entry: KeptImage;
   /** The last image that was recorded for this undo's own write. */
   #recorded: KeptImage | null = null;
-  /** The state of the znode when a write was sent whose reply was lost. */
+  /** The state of the znode just before a write whose reply was lost. */
   #stateBeforeLostWrite: string | null = null;
   #written = false;
   #conflicts = 0;
@@ -108,7 +110,11 @@ class NodeUndo {
     this.#context.recorder.withdraw(this.#recorded);
   }
 
-  /** Waits after a transient error. @param state the state of the znode before the write */
+  /**
+   * Waits before retrying after a transient error.
+   *
+   * @param state The state of the znode before the write.
+   */
   async #backOff(error: unknown, state: string): Promise<void> {
     const { clock, signal } = this.#context.endpoint;
     if (mayHaveWritten(error)) this.#stateBeforeLostWrite = state;
@@ -129,7 +135,10 @@ class NodeUndo {
     return { image, identity: (await wasRestored(path, czxid, stat.czxid)) ? 'restored' : 'other' };
   }
 
-  /** The znode is as it should be. After a lost reply, that is the work of this undo and is reported as such. */
+  /**
+   * Returns the outcome for a znode that is already in the desired state. If an earlier reply was lost, the state is
+   * attributed to this undo's write.
+   */
   #confirm(current: CurrentZnode | null): UndoOutcome {
     if (this.#stateBeforeLostWrite === null) return succeeded('same');
     if (this.#entry.action === 'delete' && current !== null) {
@@ -148,7 +157,8 @@ class NodeUndo {
     let after = current.after ?? null;
     if (entry.action === 'setData') after = dataPrint(tools, entry.data);
     if (entry.action === 'setAcl') after = aclPrint(tools, entry.acl ?? []);
-    // The server does not reveal containers and TTLs, but the entry of a created znode has them.
+    // The server does not reveal whether a znode is a container or has a TTL, so take that from the journal entry if it
+    // is the same znode.
     const { kind, ttlMs } = current.stat.czxid === entry.stat.czxid ? entry : current;
     const data = entry.action === 'setAcl' ? null : current.data;
     this.#recorded = { ...current, data, kind, ttlMs, after, ...(this.#recorded !== null && { again: true }) };
@@ -176,7 +186,10 @@ class NodeUndo {
     recorder.addCreated({ ...image, after: image.after ?? null, restores: String(this.#entry.stat.czxid) });
   }
 
-  /** Gives another client's znode the deleted one's ACL and data, in the order that exposes neither value. */
+  /**
+   * Overwrites a znode that another client created with the deleted znode's ACL and data. The order of the two writes
+   * ensures that neither value is exposed under the wrong ACL.
+   */
   async #replace(): Promise<UndoOutcome> {
     const restore = (action: 'setAcl' | 'setData', contentPending: boolean): Promise<UndoOutcome | 'defer'> =>
       undoNode({ ...this.#context, contentPending }, { ...this.#entry, action });
@@ -196,7 +209,7 @@ function sendInverse(client: ZooKeeper, { action, path, data, acl }: KeptImage, 
   return client.setACL(path, acl ?? [], current.aversion);
 }
 
-/** Identifies the state of the part of a znode that undoing `entry` writes. */
+/** Returns a key for the znode's identity and the version (data or ACL) that undoing `entry` would change. */
 function describeState(entry: KeptImage, current: BeforeImage | undefined): string {
   if (current === undefined) return 'absent';
   const { czxid, version, aversion } = current.stat;

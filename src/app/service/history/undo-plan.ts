@@ -4,7 +4,7 @@ import { parentPath } from '../../../core/model/zpath.ts';
 import type { KeptImage } from './entry.ts';
 import type { Journal } from './journal.ts';
 
-/** The limit on journal text that is held in memory. A larger operation is read once for each such amount. */
+/** The limit on journal text that is held in memory. A larger operation is read in several passes. */
 const LOADED_BYTES_MAX = 64 * 1024 * 1024;
 
 /** The stages of an undo, in order. */
@@ -13,7 +13,7 @@ export type Stage = (typeof STAGES)[number];
 
 /** An entry of the operation without its data. */
 export interface PlannedEntry {
-  /** The line number in the operation's file, from 0. */
+  /** The zero-based line number in the operation's file. */
   readonly index: number;
   readonly stage: Stage;
   /** Entries of the same stage and depth are independent, and may run concurrently. */
@@ -36,7 +36,11 @@ interface ScannedEntry extends Pick<KeptImage, 'path' | 'action'> {
   readonly bytes: number;
 }
 
-/** @param selected the indexes to undo, or null for all */
+/**
+ * Determines the order in which the entries of an operation are undone.
+ *
+ * @param selected The indexes of the entries to undo, or null for all.
+ */
 export async function planUndo(
   journal: Journal,
   operationId: string,
@@ -66,7 +70,10 @@ export async function planUndo(
   return { entries, required: all.map(({ index }) => index), createdPaths, damaged };
 }
 
-/** Yields each entry with its image, in the order given. The image is null if the file has been damaged since. */
+/**
+ * Yields each entry with its image, in the given order. The image is null if its line was damaged after the plan was
+ * made.
+ */
 export async function* loadImages(
   journal: Journal,
   operationId: string,

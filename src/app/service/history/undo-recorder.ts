@@ -3,13 +3,16 @@
 import type { KeptImage } from './entry.ts';
 import type { OpenOperation } from './journal.ts';
 
-/** Recreated znodes are recorded after the write, this many at a time. */
+/** Recreated znodes are recorded after they are written, in batches of this size. */
 const CREATED_BATCH_SIZE = 256;
 
 export class UndoRecorder {
   readonly #operation: OpenOperation;
   readonly #created: KeptImage[] = [];
-  /** The images that wait for the previous disk write. They share the next one, which saves an fsync for each. */
+  /**
+   * The images that are waiting for the previous disk write to finish. They are written together, so they need only one
+   * fsync.
+   */
   #next: { readonly images: KeptImage[]; readonly written: Promise<void> } | null = null;
   #previous: Promise<unknown> = Promise.resolve();
 
@@ -17,7 +20,11 @@ export class UndoRecorder {
     this.#operation = operation;
   }
 
-  /** Resolves when the image is durable. @throws UsageError FileFailed */
+  /**
+   * Records an image, and resolves when it is durable.
+   *
+   * @throws UsageError FileFailed if the journal cannot be written.
+   */
   keep(image: KeptImage): Promise<void> {
     if (this.#next === null) {
       const images: KeptImage[] = [];
@@ -41,12 +48,20 @@ export class UndoRecorder {
     this.#created.push(image);
   }
 
-  /** Writes the recreated znodes if a batch is full. @throws UsageError FileFailed */
+  /**
+   * Records the recreated znodes if a full batch has accumulated.
+   *
+   * @throws UsageError FileFailed if the journal cannot be written.
+   */
   async flushIfFull(): Promise<void> {
     if (this.#created.length >= CREATED_BATCH_SIZE) await this.#operation.keep(this.#created.splice(0));
   }
 
-  /** @throws UsageError FileFailed */
+  /**
+   * Records the remaining recreated znodes and ends the operation.
+   *
+   * @throws UsageError FileFailed if the journal cannot be written.
+   */
   async end(): Promise<void> {
     await this.#operation.keep(this.#created.splice(0)).finally(() => this.#operation.end());
   }

@@ -21,25 +21,28 @@ export interface UndoOutcome {
   readonly action: ItemAction;
   readonly reason: string | null;
   readonly message: string | null;
-  /** For `exists`: how the znode at the path differs from the deleted one. */
+  /** If `reason` is `exists`, lists how the existing znode differs from the deleted one. */
   readonly differences?: readonly Difference[];
 }
 
-/** `write` applies the inverse of the entry. `replace` gives an existing znode the data and ACL of a deleted one. */
+/**
+ * What undo does with an entry. `write` applies its inverse, `replace` gives an existing znode the data and ACL of the
+ * deleted one, and `defer` postpones an ACL change. An outcome means that nothing is written.
+ */
 export type UndoDecision = UndoOutcome | 'write' | 'replace' | 'defer';
 
 export interface UndoRules {
   readonly tools: TransferTools;
   readonly identities: readonly Id[];
-  /** What the user chose for znodes that another client has changed since. */
+  /** The user's choice for znodes that another client has changed since the operation. */
   readonly conflicts: 'leave' | 'overwrite';
   /** Whether data and children are still to be restored, so that some ACLs have to wait. */
   readonly contentPending: boolean;
 }
 
-/** The znode that is at the entry's path now. */
+/** The znode that currently exists at a journal entry's path. */
 export interface CurrentZnode {
-  /** A placeholder if the znode cannot be read. */
+  /** The znode's current state, or a placeholder if it cannot be read. */
   readonly image: BeforeImage;
   /** `same` is the znode of the entry, `restored` its copy made by an earlier undo, and `other` any other znode. */
   readonly identity: 'same' | 'restored' | 'other';
@@ -50,7 +53,11 @@ export const skipped = (reason: string): UndoOutcome => ({ action: 'leave', reas
 export const isRestored = ({ action }: UndoOutcome): boolean => action !== 'leave' && action !== 'fail';
 const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null };
 
-/** @param current null if the znode does not exist */
+/**
+ * Decides how to undo one journal entry.
+ *
+ * @param current Null if the znode does not exist.
+ */
 export function decideUndo(rules: UndoRules, entry: KeptImage, current: CurrentZnode | null): UndoDecision {
   if (entry.action === 'create' && isPlaceholder(entry)) return skipped('unconfirmed');
   if (entry.action === 'create') return current === null ? succeeded('same') : decideRemoval(rules, entry, current);
@@ -80,14 +87,14 @@ function decideRemoval(rules: UndoRules, entry: KeptImage, current: CurrentZnode
 }
 
 function hasCreatedData({ tools }: UndoRules, entry: KeptImage, { image, identity }: CurrentZnode): boolean {
-  // The server rewrites the usage of a quota by itself.
+  // The server updates the usage statistics of a quota itself, so that change is not a conflict.
   const isQuotaUsage = isWithin(entry.path, QUOTA_ROOT) && nodeName(entry.path) === 'zookeeper_stats';
   if (image.stat.version === 0 && (identity === 'same' || isQuotaUsage)) return true;
   return !isPlaceholder(image) && entry.after === dataPrint(tools, image.data);
 }
 
 function hasCreatedAcl({ identities }: UndoRules, entry: KeptImage, { image, identity }: CurrentZnode): boolean {
-  // Entries of older releases do not have the ACL.
+  // Entries written by older releases do not include the ACL.
   if (entry.acl === null || (identity === 'same' && image.stat.aversion === 0)) return true;
   return image.acl !== null && matchesRequestedAcl(entry.acl, image.acl, identities);
 }
@@ -99,14 +106,14 @@ function decideRecreation(rules: UndoRules, entry: KeptImage, current: CurrentZn
   if (obstacle !== null) return skipped(obstacle);
   if (current === null) return 'write';
   const { image } = current;
-  // An ephemeral znode would take the restored data with it when its session ends.
+  // Do not restore into an ephemeral znode, because the data would be lost when its session ends.
   if (image.kind === 'ephemeral') return skipped(rules.conflicts === 'leave' ? 'exists' : 'kindDiffers');
   const hasSameAcl = image.acl !== null && sameAcls(image.acl, entry.acl ?? []);
   const hasSameData = equalData(image.data, entry.data);
   if (hasSameAcl && hasSameData) return succeeded('same');
   if (rules.conflicts === 'overwrite') return 'replace';
   if (hasSameAcl && areBareFolders(image, entry)) return succeeded('same');
-  // How an unreadable znode differs is unknown.
+  // The znode is unreadable, so its differences cannot be listed.
   if (image.acl === null) return skipped('exists');
   const differences: Difference[] = hasSameData ? [] : ['data'];
   if (!hasSameAcl && !image.aclMasked) differences.push('acl');
@@ -134,7 +141,8 @@ function decideAcl(rules: UndoRules, entry: KeptImage, current: CurrentZnode): U
       ? current.identity === 'same' && stat.aversion === entry.stat.aversion + 1
       : current.identity !== 'other' && matchesAclPrint(rules.tools, entry.after, acl, rules.identities);
   if (!isOwnWrite && rules.conflicts === 'leave') return skipped('changed');
-  // A stricter ACL returns before the data and a wider one after it, so that neither value is exposed in between.
+  // A stricter ACL is restored before the data and a more permissive ACL after it, so that neither value is exposed in
+  // between.
   const mustWait = widensAccess(acl, original) || blocksRestore(original, rules.identities);
   return rules.contentPending && mustWait ? 'defer' : 'write';
 }

@@ -5,11 +5,18 @@ import { equalIds, isMasked, type Acl, type Id } from '../../../core/model/acl.t
 import type { TransferTools } from '../../../core/transfer/ports.ts';
 import { aclPrint } from '../../../core/transfer/prints.ts';
 
-/** `aclPrint` cannot hash an ACL that the server expands, so it lists the entries after this prefix. */
+/**
+ * The prefix of a recorded ACL that lists its entries instead of a hash. An ACL with `auth` entries cannot be hashed,
+ * because the server expands them.
+ */
 const AUTH_PREFIX = 'auth:';
 const ListedEntries = v.array(v.tuple([v.number(), v.string(), v.string()]));
 
-/** @param print what `aclPrint` returned for the ACL that was sent */
+/**
+ * Whether an ACL matches the one that this app wrote.
+ *
+ * @param hash The hash, or the list of entries, that was recorded for the ACL that was sent.
+ */
 export function matchesAclPrint(
   tools: TransferTools,
   print: string,
@@ -24,8 +31,8 @@ export function matchesAclPrint(
 }
 
 /**
- * Whether the server can have turned `requested` into `actual`. It replaces each `auth` entry with the session's
- * logins (PrepRequestProcessor.fixupACL), and masks digest hashes for a session without ADMIN.
+ * Whether the server could have turned `requested` into `actual`. It replaces each `auth` entry with the session's
+ * logins (PrepRequestProcessor.fixupACL), and masks digest hashes for a session without ADMIN permission.
  */
 export function matchesRequestedAcl(
   requested: readonly Acl[],
@@ -43,7 +50,10 @@ export function matchesRequestedAcl(
   );
 }
 
-/** Only digest logins are known here, and only by user name, because the server's hash algorithm is configurable. */
+/**
+ * Whether an id could be one of the session's logins. Only digest logins can be checked, and only by user name, because
+ * the server's hash algorithm is configurable.
+ */
 function mayBeOwnLogin(id: Id, identities: readonly Id[]): boolean {
   if (id.scheme === 'digest') return identities.some((own) => isSameDigestUser(own, id));
   return id.scheme !== 'world' && id.scheme !== 'ip';

@@ -1,4 +1,4 @@
-/** Both sides of one node of a comparison or a preview, read when they are asked for. */
+/** Reads both versions of one znode in a comparison or preview, on demand. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { TransferJob, TransferNode, TransferSide } from '../../contract/jobs.ts';
@@ -20,7 +20,9 @@ export interface DifferenceParts {
   readonly opened: OpenedFiles;
 }
 
-/** The sides of a job: what is read (or a), and what stands where it is written (or b). */
+/**
+ * Returns the two sides of a job: `a` is the source and `b` is the target. For a comparison, they are its two sides.
+ */
 function sidesOf({ work }: TransferJob): { readonly a: TransferSide | null; readonly b: TransferSide | null } {
   if (work.kind === 'compare') return { a: work.a, b: work.b };
   const target: TransferSide = { kind: 'live', connectionId: work.connectionId, path: work.path };
@@ -29,11 +31,11 @@ function sidesOf({ work }: TransferJob): { readonly a: TransferSide | null; read
 }
 
 /**
- * Reads both sides of a node.
+ * Reads a znode from both sides of a job.
  *
- * @param path relative to the job's root
- * @returns null for a side that does not have the node, or is none
- * @throws UsageError UnknownConnection, BadExport, FileFailed; KeeperError NoAuth; weather
+ * @param path The path relative to the job's root.
+ * @returns Both versions. A version is null if the job has no such side or that side lacks the znode.
+ * @throws UsageError UnknownConnection, BadExport or FileFailed, KeeperError NoAuth, or a transient error.
  */
 export async function readDifference(
   parts: DifferenceParts,
@@ -77,7 +79,7 @@ async function readFromFile(
   path: string,
 ): Promise<TransferNode | null> {
   if (!files.isAbsolute(file)) throw new UsageError('BadFileName', `${file} is no absolute path`);
-  // The job that is looked at has taken the file, whatever was changed in it.
+  // Allow an edited file, because the job has already accepted it.
   const checked = await checkFile({ ...files.input(file), edited: true }, tools, () => undefined);
   for await (const batch of checked.records()) {
     const found = batch.find((record) => record.path === path);

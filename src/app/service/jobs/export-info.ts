@@ -1,4 +1,4 @@
-/** The exports on this machine: what one says of itself, and names for new ones. */
+/** Reads the metadata of export files, and suggests names for new ones. */
 
 import type { ExportFileInfo } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -8,19 +8,20 @@ import { checkFile } from '../../../core/transfer/format/open.ts';
 import { ExportReader } from '../../../core/transfer/format/read.ts';
 
 const NAMES_TRIED_MAX = 1_000;
-/** Of a file's name without its ending; file systems stop at 255 bytes. */
+/** The maximum length of the descriptive part of a file name. File systems limit names to 255 bytes. */
 const STEM_CHARACTERS_MAX = 60;
 
 /**
- * What an export says of itself, by its beginning where it is ours. It is checked to its end when a job reads it.
+ * Reads the metadata of an export file. For Zooscope's own format only the header is read, and the rest is validated
+ * when a job reads the file.
  *
- * @throws UsageError BadFileName, FileFailed, BadExport
+ * @throws UsageError BadFileName, FileFailed or BadExport.
  */
 export async function readFileInfo({ files, tools }: TransferPorts, file: string): Promise<ExportFileInfo> {
   if (!files.isAbsolute(file)) throw new UsageError('BadFileName', `${file} is no absolute path`);
   const bytes = await files.bytes(file);
   const input = { ...files.input(file), edited: true };
-  // Whether it was changed since is said when it is read: then a person can answer.
+  // Allow an edited file here. Edits are reported when a job reads the file, where the user can confirm them.
   const reader = new ExportReader(tools, true);
   try {
     for await (const chunk of asWritten(input.chunks())) {
@@ -31,14 +32,19 @@ export async function readFileInfo({ files, tools }: TransferPorts, file: string
       }
     }
   } catch (error) {
-    // Not ours, or broken: whoever knows the other formats says which.
+    // The file is in another format or is damaged. The full check below determines which.
     if (!(error instanceof UsageError) || error.code !== 'BadExport') throw error;
   }
   const { format, source, root, atMs, zxid } = (await checkFile(input, tools, () => undefined)).facts;
   return { file, bytes, format, source, root, atMs, zxid };
 }
 
-/** A name in the folder for exports that is not taken. @param ensemble for people @param path of the node */
+/**
+ * Returns an unused file name in the export folder.
+ *
+ * @param ensemble The display name of the ensemble.
+ * @param path The path of the exported znode.
+ */
 export async function suggestFile(files: ExportFiles, ensemble: string, path: string, wallMs: number): Promise<string> {
   const stem = `${plain(ensemble)}${path === '/' ? '' : `-${plain(path)}`}`.slice(0, STEM_CHARACTERS_MAX);
   const name = `${files.folder}/${stem}-${dayOf(wallMs)}`;
@@ -49,7 +55,7 @@ export async function suggestFile(files: ExportFiles, ensemble: string, path: st
   throw new UsageError('FileExists', `${name}: a thousand exports of this name are there already`);
 }
 
-/** What every file system takes in a name. */
+/** Replaces the characters that some file systems do not allow in a name. */
 function plain(text: string): string {
   return text.replace(/[^\p{L}\p{N}._-]+/gu, '-').replace(/^[-.]+|-+$/g, '') || 'export';
 }
@@ -58,7 +64,10 @@ const MS_PER_DAY = 86_400_000;
 const DAYS_TO_EPOCH = 719_468;
 const DAYS_PER_ERA = 146_097;
 
-/** The UTC day as 2026-11-21 (days to civil date, proleptic Gregorian calendar). */
+/**
+ * Formats a time as a UTC date such as 2026-11-21, with the days-to-civil algorithm for the proleptic Gregorian
+ * calendar.
+ */
 function dayOf(wallMs: number): string {
   const days = Math.floor(wallMs / MS_PER_DAY) + DAYS_TO_EPOCH;
   const era = Math.floor(days / DAYS_PER_ERA);

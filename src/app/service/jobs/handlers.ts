@@ -1,4 +1,4 @@
-/** The handlers of `transfer.*`. */
+/** Handles the `jobs.*` and `files.*` calls. */
 
 import type { HandlersOf } from '../context.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';

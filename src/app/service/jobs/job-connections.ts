@@ -8,7 +8,7 @@ import { newId } from '../util/ids.ts';
 import type { JobFacts } from './job-record.ts';
 import { connectionsOf, filesOf, withConnections, writtenBy } from './works.ts';
 
-/** Gives a new job its ID and start time, and the names of its source and target. */
+/** Assigns a new job its ID and start time, and looks up the names of its source and target. */
 export function describeJob(
   { ports, connections }: { readonly ports: Ports; readonly connections: ConnectionsService },
   work: AnyTransferWork,
@@ -37,7 +37,7 @@ export function mapProfileIds(connections: ConnectionsService, work: AnyTransfer
   return Object.fromEntries(ids.map((id) => [id, connections.get(id).profile.id]));
 }
 
-/** @throws UsageError ReadOnlyConnection */
+/** @throws UsageError ReadOnlyConnection if the job would write to a read-only connection. */
 export function refuseReadOnly(connections: ConnectionsService, work: AnyTransferWork): void {
   for (const connectionId of writtenBy(work)) {
     const { readOnly, profile } = connections.get(connectionId);
@@ -48,8 +48,8 @@ export function refuseReadOnly(connections: ConnectionsService, work: AnyTransfe
 /**
  * Reopens the connections of an interrupted job that are no longer open.
  *
- * @param profiles the result of `mapProfileIds` when the job last ran
- * @returns the work with the new connection IDs
+ * @param profiles The result of `mapJobConnectionsToProfiles` from the job's last run.
+ * @returns The job's work with the new connection IDs.
  */
 export async function reconnectWork(
   connections: ConnectionsService,

@@ -1,10 +1,13 @@
-/** What the feeds of its connections are told of a job that has ended. */
+/** Builds the feed entries that report a finished job to its connections. */
 
 import { kindOfWork, nodesWritten, type TransferJob } from '../../contract/jobs.ts';
 import type { NewEntry } from '../connections/feed.ts';
 import { connectionsOf } from './works.ts';
 
-/** Every request that the app causes can be seen: a job's are told as a sum. Where it changed nodes, that is a write of ours. */
+/**
+ * Returns one summary entry for each connection of a job, so that the feed accounts for all of the app's requests. The
+ * entry is a write if the job changed znodes on that connection.
+ */
 export function feedEntriesOf(job: TransferJob): [connectionId: string, entry: NewEntry][] {
   const { work, dryRun } = job;
   const { from, to } = connectionsOf(work);

@@ -1,9 +1,12 @@
-/** The report of a job: its items in the order of the tree, by action, a page at a time. Bounded. */
+/**
+ * Holds the per-znode results of a job, up to a limit. They can be read page by page, in tree order and filtered by
+ * action.
+ */
 
 import type { TransferAction, TransferItem } from '../../contract/jobs.ts';
 import { compareRelative } from '../../../core/transfer/order.ts';
 
-/** Items of one job that are kept in memory; beyond them there are only the job's counts. */
+/** The maximum number of items of one job in memory. Further items appear only in the job's counts. */
 export const ITEMS_MAX = 200_000;
 
 export class JobItems {
@@ -35,7 +38,7 @@ export class JobItems {
     return { items: items.slice(from, from + count), total: items.length, ...(this.#cut ? { cutAt: ITEMS_MAX } : {}) };
   }
 
-  /** What was left or failed, in order; at most `max`. */
+  /** Returns up to `max` skipped and failed items, in tree order. */
   troubles(max: number): readonly TransferItem[] {
     return this.#of(['leave', 'fail']).slice(0, max);
   }

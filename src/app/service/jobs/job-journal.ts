@@ -7,7 +7,7 @@ import type { Journal, OpenOperation } from '../history/journal.ts';
 import { mapProfileIds } from './job-connections.ts';
 import { splitOperation } from './split-operation.ts';
 
-/** @returns null for a job that writes nothing to an ensemble */
+/** @returns null for a job that does not write to an ensemble. */
 export async function beginJournalOperation(
   { connections, journal }: { readonly connections: ConnectionsService; readonly journal: Journal },
   work: TransferWork,

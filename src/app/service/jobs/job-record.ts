@@ -1,11 +1,14 @@
-/** A job as views see it, and as it is kept on disk: what it was asked, how far it is, how it ended. */
+/**
+ * Builds and serializes job records, which are shown in the UI and stored on disk. A record holds a job's request,
+ * progress and result.
+ */
 
 import * as v from 'valibot';
 import { TransferItem, TransferJob, type AnyTransferWork } from '../../contract/jobs.ts';
 import type { JobEnd, JobProgress } from '../../../core/transfer/api.ts';
 import { toFailure } from '../failure.ts';
 
-/** What is known of a job when it begins. */
+/** The fields of a job that are known when it starts. */
 export interface JobFacts {
   readonly jobId: string;
   readonly work: AnyTransferWork;
@@ -16,7 +19,7 @@ export interface JobFacts {
   readonly nodesPerSecondMax: number | null;
 }
 
-/** A job that has just been made. */
+/** Returns the initial record of a new job. */
 export function newRecord(facts: JobFacts): TransferJob {
   return {
     ...facts,
@@ -44,7 +47,7 @@ export function newRecord(facts: JobFacts): TransferJob {
   };
 }
 
-/** The record with what a running job tells. */
+/** Returns a copy of the record with the latest progress of the running job. */
 export function withProgress(record: TransferJob, progress: JobProgress): TransferJob {
   const { state, phase, nodes, nodesTotal, bytes, counts, leftOut, nodesPerSecond } = progress;
   const { remainingMs, elapsedMs, requests, latencyMs, sessionsLost, at } = progress;
@@ -67,7 +70,7 @@ export function withProgress(record: TransferJob, progress: JobProgress): Transf
   };
 }
 
-/** The record of a job that has ended. */
+/** Returns a copy of the record with the result of the finished job. */
 export function withEnd(record: TransferJob, end: JobEnd, atMs: number): TransferJob {
   return {
     ...withProgress(record, end.progress),
@@ -85,23 +88,23 @@ export function withEnd(record: TransferJob, end: JobEnd, atMs: number): Transfe
   };
 }
 
-/** What stands on the disk of a job: its record, and which profiles its connections were of. */
+/** A job as it is stored on disk: its record and the profiles of its connections. */
 export interface StoredJob {
   readonly record: TransferJob;
-  /** Profile ids by the connection ids of the work: connections do not outlive the app. */
+  /** Maps the job's connection ids to profile ids, because connection ids are not valid after the app restarts. */
   readonly profiles: Readonly<Record<string, string>>;
 }
 
 const BIGINT = /^bigint:(-?\d+)$/;
 
-/** One line, without its end. */
+/** Serializes a job as one line of JSON, without a line ending. */
 export function storedLine(job: StoredJob): string {
   return JSON.stringify(job, (_key, value: unknown) => (typeof value === 'bigint' ? `bigint:${value}` : value));
 }
 
 const Stored = v.object({ record: TransferJob, profiles: v.record(v.string(), v.string()) });
 
-/** @returns null for a line that is none of ours */
+/** @returns null if the line is not a valid stored job. */
 export function parseStored(text: string): StoredJob | null {
   try {
     const value: unknown = JSON.parse(text, (_key, field: unknown) => {
@@ -115,7 +118,7 @@ export function parseStored(text: string): StoredJob | null {
   }
 }
 
-/** @returns null for a line that is none of ours */
+/** @returns null if the line is not a valid job item. */
 export function parseItem(text: string): TransferItem | null {
   try {
     const parsed = v.safeParse(TransferItem, JSON.parse(text));

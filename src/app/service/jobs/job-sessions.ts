@@ -1,4 +1,7 @@
-/** Sessions of a job's own: opened as the connection's is, so that browsing is not slowed by what a job sends. */
+/**
+ * Opens dedicated sessions for jobs, with the settings of the user's connection, so that a job's requests do not slow
+ * down browsing.
+ */
 
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import type { Id } from '../../../core/model/acl.ts';
@@ -17,14 +20,20 @@ export interface SessionParts {
   readonly askServer: AskServer;
 }
 
-/** Above the widest window of a job's own pace. */
+/**
+ * The client's limit on outstanding requests. It is higher than the largest window that a job's own flow control uses.
+ */
 const IN_FLIGHT_MAX = 512;
 
-/** The ensemble of a connection, as one end of a job. It goes on when the connection is closed. */
+/**
+ * Creates the session factory for the source or target ensemble of a job. It keeps working after the connection is
+ * closed.
+ */
 export async function endpointSourceOf(parts: SessionParts, connection: OpenConnection): Promise<EndpointSource> {
   const { ports, openClient } = parts;
   const { profile, credentials } = connection;
-  // Taken now: the connection may be closed, or reopened with other settings, while the job runs.
+  // Capture the settings now, because the connection may be closed or reopened with different settings while the job
+  // runs.
   const settings = connection.waySettings;
   const ways = new Map<ZooKeeper, Way>();
   const open = (): ZooKeeper => {
@@ -51,7 +60,10 @@ export async function endpointSourceOf(parts: SessionParts, connection: OpenConn
   };
 }
 
-/** Those that follow from the credentials; what a server adds (an address, a certificate) is not known here. */
+/**
+ * Returns the ACL identities that the digest credentials produce. Identities that a server adds (IP address,
+ * certificate) are not included.
+ */
 function certainIdentities({ hash }: SessionParts['ports'], credentials: readonly Credentials[]): Promise<Id[]> {
   const digests = credentials.filter(({ scheme }) => scheme === 'digest');
   return Promise.all(

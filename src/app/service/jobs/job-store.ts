@@ -1,4 +1,7 @@
-/** Jobs on disk: a record of each, its engine's log, and what was left or failed. What is a preview is not kept. */
+/**
+ * Stores jobs on disk. Each job has a record, the engine's resume log, and a list of skipped and failed items. Previews
+ * are not stored.
+ */
 
 import type { Logger } from '../../../core/base/logger.ts';
 import type { TransferItem, TransferJob } from '../../contract/jobs.ts';
@@ -6,7 +9,7 @@ import type { LogFolder } from '../ports.ts';
 import type { AppendLog } from '../../../core/transfer/ports.ts';
 import { parseItem, parseStored, storedLine, type StoredJob } from './job-record.ts';
 
-/** Troubles of one job that are kept on disk. */
+/** The maximum number of skipped and failed items that are stored for one job. */
 export const TROUBLES_MAX = 10_000;
 const RECORD = '.job';
 const LOG = '.log';
@@ -22,7 +25,7 @@ export class JobStore {
     this.#logger = logger;
   }
 
-  /** Every job that is kept. One that ran when the app ended is told as interrupted. */
+  /** Loads all stored jobs. A job that was still running when the app exited is returned as interrupted. */
   async load(): Promise<StoredJob[]> {
     const jobs: StoredJob[] = [];
     for (const name of await this.#folder.names()) {
@@ -37,7 +40,10 @@ export class JobStore {
     return jobs;
   }
 
-  /** The log by which the engine goes on after a crash: the same one until it is closed. */
+  /**
+   * Returns the log from which the engine resumes a job after a crash. The same instance is returned until it is
+   * closed.
+   */
   engineLog(jobId: string): AppendLog {
     const log = this.#engineLogs.get(jobId) ?? this.#folder.log(jobId + LOG);
     this.#engineLogs.set(jobId, log);
@@ -50,14 +56,14 @@ export class JobStore {
     await log?.close();
   }
 
-  /** @throws UsageError FileFailed */
+  /** @throws UsageError FileFailed if the record cannot be written. */
   async save(job: StoredJob): Promise<void> {
     const log = this.#folder.log(job.record.jobId + RECORD);
     await log.replace([storedLine(job)]);
     await log.close();
   }
 
-  /** @throws UsageError FileFailed */
+  /** @throws UsageError FileFailed if the items cannot be written. */
   async saveTroubles(jobId: string, items: readonly TransferItem[]): Promise<void> {
     if (items.length === 0) return;
     const log = this.#folder.log(jobId + ITEMS);
@@ -76,18 +82,22 @@ export class JobStore {
     return items;
   }
 
-  /** Nothing of it is left. @throws UsageError FileFailed */
+  /**
+   * Deletes all files of a job.
+   *
+   * @throws UsageError FileFailed if a file cannot be deleted.
+   */
   async remove(jobId: string): Promise<void> {
     for (const suffix of [LOG, ITEMS, RECORD]) await this.#folder.remove(jobId + suffix);
   }
 
-  /** Nothing is left to go on with. */
+  /** Deletes the resume log of a job that can no longer be resumed. */
   removeLog(jobId: string): Promise<void> {
     return this.#folder.remove(jobId + LOG);
   }
 }
 
-/** What was under way when the app ended. */
+/** Marks a job as interrupted if it was still running when the app exited. */
 function interrupted(record: TransferJob): TransferJob {
   if (record.endedAtMs !== null) return record;
   return {

@@ -1,8 +1,11 @@
-/** The journal of a move between two ensembles, which has one operation for each of them. */
+/** Journals a move between two ensembles, which needs one journal operation for each ensemble. */
 
 import type { OpenOperation } from '../history/journal.ts';
 
-/** Both as one. It goes by the name of the source's, where that kept anything. */
+/**
+ * Presents both operations as one. Deletes are recorded in the source's operation and everything else in the target's.
+ * The combined id is that of the source if it has entries.
+ */
 export function splitOperation(source: OpenOperation, target: OpenOperation): OpenOperation {
   return {
     get operationId() {

@@ -1,7 +1,6 @@
 /**
- * Jobs on many nodes, as the app runs them. In: works of views. Out: records of jobs, told to every view.
- * Must hold: a job outlives the view that began it; what it overwrites is in the journal first; at the end of the app
- * each is in a state from which it can go on.
+ * Runs jobs on many znodes and emits their records to all renderers. A job outlives the renderer that started it,
+ * journals data before overwriting it, and is left resumable when the app exits.
  */
 
 import type {
@@ -28,9 +27,9 @@ import { JobStore, TROUBLES_MAX } from './job-store.ts';
 import type { SessionParts } from './job-sessions.ts';
 import { engineWork, jobOptionsOf, type WorkParts } from './works.ts';
 
-/** Each has up to two sessions and its own share of the servers. */
+/** Jobs are limited because each one has up to two sessions and adds load to the servers. */
 export const RUNNING_MAX = 4;
-/** Ended jobs that are kept; previews go with the app. */
+/** How many finished jobs are retained. Previews are held in memory only. */
 const ENDED_MAX = 100;
 const PREVIEWS_MAX = 16;
 
@@ -46,18 +45,18 @@ export interface TransferParts extends SessionParts {
 
 interface Entry {
   record: TransferJob;
-  /** Profile ids by connection ids. */
+  /** Maps connection ids to profile ids. */
   profiles: Readonly<Record<string, string>>;
   readonly items: JobItems;
-  /** Items of an earlier run of the app that have not been read yet. */
+  /** Whether items from an earlier run of the app have yet to be loaded from disk. */
   itemsOnDisk: boolean;
   job: Job | null;
-  /** Resolves when its run is over, and written down. */
+  /** Resolves when the job has ended and its result is saved. */
   over: Promise<void>;
   operation: OpenOperation | null;
 }
 
-/** A job that somebody else brings: an undo. */
+/** Creates a job that does not run on the transfer engine, such as an undo. */
 export type MakeJob = (tools: {
   readonly onItems: (items: readonly JobItem[]) => void;
   readonly onProgress: (progress: JobProgress) => void;
@@ -69,7 +68,7 @@ export class TransferService {
   readonly #entries = new Map<string, Entry>();
   #loading: Promise<void> | null = null;
   #closed = false;
-  /** Jobs that are about to run. */
+  /** The number of jobs that are being prepared but are not running yet. */
   #beginnings = 0;
 
   constructor(parts: TransferParts) {
@@ -77,7 +76,7 @@ export class TransferService {
     this.#store = new JobStore(parts.ports.transfer.jobs, parts.ports.logger);
   }
 
-  /** Running ones first, then the newest. */
+  /** Returns all jobs: running jobs first, then newest first. */
   async list(): Promise<TransferJob[]> {
     await this.#load();
     const order = (job: TransferJob): number => (job.endedAtMs === null && job.state !== 'interrupted' ? 0 : 1);
@@ -86,7 +85,7 @@ export class TransferService {
       .sort((a, b) => order(a) - order(b) || b.startedAtMs - a.startedAtMs);
   }
 
-  /** @throws UsageError UnknownJob */
+  /** @throws UsageError UnknownJob if there is no job with this id. */
   async get(jobId: string): Promise<TransferJob> {
     return (await this.#entry(jobId)).record;
   }
@@ -94,7 +93,7 @@ export class TransferService {
   /**
    * Starts a job.
    *
-   * @throws UsageError TooManyJobs, UnknownConnection, ReadOnlyConnection, BadFileName, FileFailed
+   * @throws UsageError TooManyJobs, UnknownConnection, ReadOnlyConnection, BadFileName or FileFailed.
    */
   async start(work: TransferWork, dryRun: boolean, nodesPerSecondMax: number | null): Promise<TransferJob> {
     await this.#load();
@@ -104,7 +103,7 @@ export class TransferService {
     return entry.record;
   }
 
-  /** Starts a job that is not the engine's. @throws UsageError TooManyJobs, FileFailed */
+  /** Starts a job that does not use the transfer engine. @throws UsageError TooManyJobs or FileFailed. */
   async startOwn(work: AnyTransferWork, make: MakeJob): Promise<TransferJob> {
     await this.#load();
     const entry = this.#newEntry(describeJob(this.#parts, work, false, null));
@@ -130,7 +129,7 @@ export class TransferService {
     return entry.items.page(actions, from, count);
   }
 
-  /** @throws UsageError UnknownJob, NotResumable, TooManyJobs, ReadOnlyConnection, UnknownProfile */
+  /** @throws UsageError UnknownJob, NotResumable, TooManyJobs, ReadOnlyConnection or UnknownProfile. */
   async control(jobId: string, action: 'pause' | 'resume' | 'cancel' | 'forget'): Promise<void> {
     const entry = await this.#entry(jobId);
     if (action === 'pause') entry.job?.pause();
@@ -146,7 +145,7 @@ export class TransferService {
     this.#update(entry, { ...entry.record, nodesPerSecondMax });
   }
 
-  /** Cancels what runs, into a state from which it can go on. */
+  /** Cancels the running jobs and waits until they are saved in a resumable state. */
   async close(): Promise<void> {
     this.#closed = true;
     for (const { job } of this.#entries.values()) job?.cancel();
@@ -162,7 +161,7 @@ export class TransferService {
     };
   }
 
-  /** Counts what is about to run. @throws UsageError TooManyJobs, Closed */
+  /** Counts a starting job towards the limit while `begin` runs. @throws UsageError TooManyJobs or Closed. */
   async #beginning(begin: () => Promise<void>): Promise<void> {
     if (this.#closed) throw closing();
     const running = [...this.#entries.values()].filter(({ job }) => job !== null).length + this.#beginnings;
@@ -202,7 +201,7 @@ export class TransferService {
 
   async #begin(entry: Entry, job: Job): Promise<void> {
     if (isKept(entry.record)) await this.#store.save(entry);
-    // Nobody would wait for its end; one that is kept is told as interrupted by the next run of the app.
+    // `close` would not wait for this job. If it was saved, the next run shows it as interrupted.
     if (this.#closed) throw closing();
     this.#entries.set(entry.record.jobId, entry);
     entry.job = job;
@@ -239,7 +238,7 @@ export class TransferService {
     if (!this.#closed) tell('jobs.changed', entry.record);
   }
 
-  /** Writes down how it ended. */
+  /** Ends the job's journal operation and saves its result. */
   async #settle(entry: Entry): Promise<void> {
     const { operation } = entry;
     await operation?.end();
@@ -262,7 +261,7 @@ export class TransferService {
     if (!record.resumable || record.work.kind === 'undo')
       throw new UsageError('NotResumable', 'this job cannot be gone on with');
     const { work } = record;
-    // At once: what is asked for twice begins once.
+    // Update the record before the first await, so that a second resume request is rejected.
     entry.record = { ...record, state: 'running', phase: 'running', endedAtMs: null, failure: null, resumable: false };
     try {
       await this.#beginning(() => this.#relaunch(entry, work));
@@ -372,7 +371,7 @@ export class TransferService {
 
 const closing = (): UsageError => new UsageError('Closed', 'the app is closing');
 
-/** Previews and comparisons change nothing, and are made again quickly: they are not written down. */
+/** Previews and comparisons are not saved to disk, because they change nothing and are quick to repeat. */
 function isKept({ dryRun, work }: TransferJob): boolean {
   return !dryRun && work.kind !== 'compare';
 }

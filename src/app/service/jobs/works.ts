@@ -1,4 +1,4 @@
-/** What a view asked for, as the job engine takes it: sessions, files, rules. */
+/** Converts a job request from the UI into the input of the job engine: sessions, files and options. */
 
 import type { AnyTransferWork, TransferSide, TransferWork } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -12,11 +12,11 @@ import { endpointSourceOf, type SessionParts } from './job-sessions.ts';
 export interface WorkParts extends SessionParts {
   readonly files: ExportFiles;
   readonly pastTree: OpenedFiles['pastTree'];
-  /** @throws UsageError UnknownConnection */
+  /** @throws UsageError UnknownConnection if the connection is not open. */
   readonly connection: (connectionId: string) => OpenConnection;
 }
 
-/** The connections of a work: the one that is read, and the one that is written, where there are such. */
+/** Returns the ids of a job's source and target connections. An id is null if that side is not a connection. */
 export function connectionsOf(work: AnyTransferWork): { readonly from: string | null; readonly to: string | null } {
   const idOf = (side: TransferSide): string | null => (side.kind === 'live' ? side.connectionId : null);
   switch (work.kind) {
@@ -34,7 +34,7 @@ export function connectionsOf(work: AnyTransferWork): { readonly from: string | 
   }
 }
 
-/** The files of a work. */
+/** Returns the source and target files of a job. A name is null if that side is not a file. */
 export function filesOf(work: AnyTransferWork): { readonly from: string | null; readonly to: string | null } {
   const fileOf = (side: TransferSide): string | null => (side.kind === 'file' ? side.file : null);
   if (work.kind === 'export') return { from: work.from?.file ?? null, to: work.file };
@@ -42,14 +42,17 @@ export function filesOf(work: AnyTransferWork): { readonly from: string | null; 
   return { from: work.kind === 'write' ? fileOf(work.from) : null, to: null };
 }
 
-/** The connections whose ensembles a work changes. */
+/** Returns the ids of the connections whose ensembles a job modifies. */
 export function writtenBy(work: AnyTransferWork): readonly string[] {
   if (work.kind === 'export' || work.kind === 'compare') return [];
   if (work.kind === 'move') return [work.connectionId, work.from.connectionId];
   return [work.connectionId];
 }
 
-/** The same work on other connections: they do not outlive the app. */
+/**
+ * Returns the same work with new connection ids. A resumed job needs this, because connection ids are not valid after
+ * the app restarts.
+ */
 export function withConnections<W extends AnyTransferWork>(work: W, renamed: Readonly<Record<string, string>>): W {
   const rename = (id: string): string => renamed[id] ?? id;
   const side = <S extends TransferSide>(each: S): S =>
@@ -59,16 +62,17 @@ export function withConnections<W extends AnyTransferWork>(work: W, renamed: Rea
   return moved.kind === 'write' || moved.kind === 'move' ? { ...moved, from: side(moved.from) } : moved;
 }
 
-/** What every job is told besides its work. */
+/** Returns the engine options that apply to every kind of job. */
 export function jobOptionsOf(work: TransferWork, dryRun: boolean, nodesPerSecondMax: number | null): JobOptions {
   return { dryRun, ephemerals: work.ephemerals, acl: work.kind === 'setAcl' || work.acl, nodesPerSecondMax };
 }
 
 /**
- * The work for the engine. No session is opened before the job runs.
+ * Converts a job request for the engine. No session is opened until the job runs.
  *
- * @param goesOn whether an interrupted job is gone on with: then what is left of its file counts
- * @throws UsageError UnknownConnection, BadFileName
+ * @param isResume Whether an interrupted job is being resumed. If so, its partial output file is continued instead of
+ *   replaced.
+ * @throws UsageError UnknownConnection or BadFileName.
  */
 export async function engineWork(parts: WorkParts, work: TransferWork, goesOn: boolean): Promise<Work> {
   const live = async (connectionId: string, path: string): Promise<LiveSide> => ({

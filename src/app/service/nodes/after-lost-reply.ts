@@ -1,4 +1,4 @@
-/** Reads what became of a write whose reply was lost. */
+/** Determines the outcome of a write whose reply was lost. */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -11,9 +11,9 @@ export const LOST_REPLY_TIMEOUT_MS = 15_000;
 
 /**
  * Runs `read` after a `sync`, because the client may have reconnected to a server that has not applied the write yet.
- * It takes no cancel signal: a cancelled operation still has to report what it did.
+ * There is no cancel signal, because a cancelled operation still has to report what it did.
  *
- * @returns null if the server could not be read in time
+ * @returns null if the server could not be read in time.
  */
 export async function readAfterLostReply<T>(
   client: Pick<ZooKeeper, 'sync'>,

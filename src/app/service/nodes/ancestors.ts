@@ -12,21 +12,25 @@ import { parentPath } from '../../../core/model/zpath.ts';
 
 export interface NearestAncestor {
   readonly path: string;
-  /** Null if the session may not read it. Digests are masked unless the session has ADMIN. */
+  /**
+   * The ancestor's ACL, or null if the session may not read it. Digests are masked unless the session has ADMIN
+   * permission.
+   */
   readonly acl: readonly Acl[] | null;
-  /** Null if the session may not read it. */
+  /** The ancestor's stat, or null if the session may not read it. */
   readonly stat: Stat | null;
-  /** The znodes that are missing below it, topmost first. */
+  /** The missing znodes below the ancestor, topmost first. */
   readonly missing: readonly string[];
 }
 
 type Reader = Pick<ZooKeeper, 'getACL' | 'exists'>;
 
 /**
- * Reads `parent`, or the nearest znode above it that exists. It takes one request if `parent` exists.
+ * Reads `parent`, or its nearest ancestor that exists. This takes one request if `parent` exists.
  *
- * @param parent the parent of the znode that is to be created
- * @throws KeeperError NoNode if the chroot is missing; ConnectionLostError, which is always safe to retry
+ * @param parent The parent of the znode that is to be created.
+ * @throws KeeperError NoNode if the chroot is missing.
+ * @throws ConnectionLostError, which is always safe to retry.
  */
 export async function readNearestAncestor(
   client: Reader,
@@ -49,9 +53,9 @@ export async function readNearestAncestor(
 }
 
 /**
- * The ACL that new znodes at or below `path` inherit, for callers that cannot ask the user.
+ * Returns the ACL that new znodes at or below `path` inherit, for callers that cannot ask the user.
  *
- * @throws UsageError MaskedAcl if that ACL is masked or unreadable
+ * @throws UsageError MaskedAcl if that ACL is masked or unreadable.
  */
 export async function readInheritedAcl(
   client: Reader,
@@ -65,7 +69,7 @@ export async function readInheritedAcl(
   return inherited.acl;
 }
 
-/** The refusal to inherit an ACL that is masked or unreadable. */
+/** Creates the error for an ACL that cannot be inherited because it is masked or unreadable. */
 export function unknownAclError(path: string): UsageError {
   const message = `this session cannot see the whole ACL of ${path}, so new znodes cannot inherit it`;
   return new UsageError('MaskedAcl', message, reason('ancestorAclUnknown', { path }));

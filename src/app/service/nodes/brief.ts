@@ -1,7 +1,4 @@
-/**
- * What nodes hold, each in a line: for lists of nodes. In: paths. Out: one answer for each, in the same order. Must hold:
- * no value is read that is too long to be shown so.
- */
+/** Reads one-line summaries of znode values for lists. A value that is too long to summarize is never read. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Brief } from '../../contract/nodes.ts';
@@ -11,13 +8,17 @@ import { withoutSecrets } from '../../../core/values/secrets.ts';
 import { chainOf, valueText } from '../../../core/values/value-text.ts';
 import type { Source } from '../sources/source.ts';
 
-/** Longer values are told by their size. */
+/** Longer values are not read. Only their size is shown. */
 const VALUE_BYTES_MAX = 4_096;
 const UNPACKED_BYTES_MAX = 256 * 1024;
 const CHARACTERS_MAX = 200;
 const AT_ONCE_MAX = 16;
 
-/** @throws what concerns every node: a lost connection, CancelledError */
+/**
+ * Returns one summary for each path, in the same order.
+ *
+ * @throws Only errors that affect all paths, such as a lost connection or CancelledError.
+ */
 export async function readBriefs(source: Source, paths: readonly string[], signal: CancelSignal): Promise<Brief[]> {
   const rows = await source.rows(paths, signal);
   return mapPooled(paths, AT_ONCE_MAX, signal, async (path, index) => {
@@ -32,7 +33,7 @@ export async function readBriefs(source: Source, paths: readonly string[], signa
 
 function lineOf(whole: string): Brief['value'] {
   const inLine = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, CHARACTERS_MAX);
-  // Before the lines are joined: a secret ends where its line does.
+  // Secrets must be masked before the lines are joined, because a secret extends to the end of its line.
   const head = whole.slice(0, VALUE_BYTES_MAX);
   const text = inLine(head);
   const masked = inLine(withoutSecrets(head));

@@ -1,4 +1,4 @@
-/** Creates znodes for the window: they inherit their parent's ACL by default, and History can undo them. */
+/** Creates znodes for the UI. They inherit their parent's ACL by default, and History can undo them. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Params, Result } from '../../contract/contract.ts';
@@ -70,7 +70,10 @@ async function planCreate(
   };
 }
 
-/** @throws UsageError BadPath, BadTtl, MaskedAcl; KeeperError, such as NoNode if missing parents were not requested */
+/**
+ * @throws UsageError BadPath, BadTtl or MaskedAcl.
+ * @throws KeeperError, such as NoNode if a parent is missing and creating parents was not requested.
+ */
 async function createNode(
   deps: CreateDeps,
   params: CreateParams,
@@ -120,7 +123,10 @@ async function createNode(
   return { path: created.path, stat, read: readInfoOf(reply), createdParents, ...(recovered ? { recovered } : {}) };
 }
 
-/** Finding the identities can take a four-letter command, which is slow on servers that do not answer those. */
+/**
+ * Whether the create needs the session's identities. The lookup is avoided if possible, because it can involve a
+ * four-letter command, which is slow on servers that do not reply to it.
+ */
 function needsIdentities({ acl }: CreateParams, ancestor: NearestAncestor): boolean {
   if (ancestor.missing.length > 0) return true;
   return acl === null ? isMasked(ancestor.acl ?? []) : acl.some(({ id }) => id.scheme === 'auth');

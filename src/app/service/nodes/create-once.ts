@@ -1,4 +1,7 @@
-/** Sends one create exactly once. If the reply is lost, the tree shows whether the server applied it. */
+/**
+ * Sends a create request exactly once. If the reply is lost, it inspects the tree to find out whether the server
+ * applied the request.
+ */
 
 import { equalBytes } from '../../../core/base/bytes.ts';
 import type { Clock } from '../../../core/base/clock.ts';
@@ -15,9 +18,9 @@ import { formatSequence, parentPath } from '../../../core/model/zpath.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { mapPooled } from '../../../core/tasks/pool.ts';
 
-/** How long the check may take, including the wait for the session to reconnect. */
+/** The time limit for checking the outcome after a lost reply, including the wait for the session to reconnect. */
 const CHECK_TIMEOUT_MS = 10_000;
-/** If more siblings than this were created meanwhile, the check does not search them for a sequential znode. */
+/** If more siblings than this were created in the meantime, they are not searched for the lost sequential znode. */
 const MAX_CANDIDATES = 1_000;
 const MAX_CONCURRENCY = 16;
 
@@ -41,11 +44,11 @@ export interface CreateResult {
   readonly path: string;
   readonly stat: Stat;
   readonly reply: ReplyInfo;
-  /** The reply was lost, and the znode was found afterwards. */
+  /** Whether the reply was lost and the znode was found by a later check. */
   readonly recovered: boolean;
 }
 
-/** What was known just before the request was sent. */
+/** The parent's stat and the last seen zxid from just before the request was sent. */
 interface Baseline {
   readonly parent: Stat | null;
   readonly zxid: bigint;
@@ -56,8 +59,8 @@ type Verdict = CreateResult | 'notApplied' | 'existed' | 'unknown';
 /**
  * Creates a znode without ever repeating the request.
  *
- * @param parent the parent's stat, read before this call; null if the session may not read it
- * @throws ZooError whose `retrySafe` is false if the znode may have been created
+ * @param parent The parent's stat, read before this call. Null if the session may not read it.
+ * @throws ZooError whose `retrySafe` is false if the znode may have been created.
  */
 export async function createOnce(
   session: CreateSession,
@@ -103,7 +106,8 @@ async function checkOutcome(session: CreateSession, request: CreateRequest, base
   const count = countCreatedChildren(stat) - first;
   // A missing znode alone proves nothing, because another client may have deleted it already.
   if (count === 0) return 'notApplied';
-  // Only an ephemeral znode names its creator. Among several persistent ones, an equal one may be another client's.
+  // Only an ephemeral znode records its creator. If several persistent znodes were created, a matching one could belong
+  // to another client.
   if (!sequential || count < 0 || count > (isEphemeral(request.mode) ? MAX_CANDIDATES : 1)) return 'unknown';
   const paths = Array.from({ length: count }, (_, index) => request.path + formatSequence(first + index));
   const inspect = (path: string) => inspectCandidate(session, request, path, baseline);
@@ -117,7 +121,11 @@ function countCreatedChildren({ cversion, numChildren }: Stat): number {
   return (cversion + numChildren) / 2;
 }
 
-/** Checks whether the znode at `path` is the one that the request creates. @returns null if there is none */
+/**
+ * Checks whether the znode at `path` is the one that the request created.
+ *
+ * @returns null if the znode does not exist.
+ */
 async function inspectCandidate(
   { client, identities, signal }: CreateSession,
   request: CreateRequest,

@@ -1,4 +1,4 @@
-/** Creates a znode and its missing parents. The window, the console and chroot creation share this code. */
+/** Creates a znode and its missing parents. The UI, the console and chroot creation share this code. */
 
 import type { Acl } from '../../../core/model/acl.ts';
 import { CreateMode, isContainer, isEphemeral, isSequential, isTtl } from '../../../core/model/create-mode.ts';
@@ -26,9 +26,9 @@ export interface CreateContext extends CreateSession {
 }
 
 /**
- * Creates the znodes that are missing below `ancestor` as persistent znodes without data, and then `znode`.
+ * Creates the znodes that are missing below `ancestor` as persistent znodes without data, and then creates `znode`.
  *
- * @throws ZooError whose `retrySafe` is false if a znode may have been created without being reported
+ * @throws ZooError whose `retrySafe` is false if a znode may have been created without being reported.
  */
 export async function createWithParents(
   context: CreateContext,

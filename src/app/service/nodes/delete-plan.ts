@@ -1,4 +1,4 @@
-/** Decides which of the walked znodes a deletion takes. Every count that the user sees comes from this plan. */
+/** Decides which of the scanned znodes a deletion removes. Every count that the user sees comes from this plan. */
 
 import type { ExpectedNode, SelectionSummary } from '../../contract/deletion.ts';
 import { parentPath } from '../../../core/model/zpath.ts';
@@ -7,7 +7,7 @@ import type { PlannedNode, Walk } from './delete-preview.ts';
 const UNSELECTED_SAMPLE_MAX = 5;
 
 export interface DeleteSelection {
-  /** Absolute paths. */
+  /** The absolute paths of the selected znodes. */
   readonly paths: ReadonlySet<string>;
   readonly expected: readonly ExpectedNode[];
 }
@@ -15,19 +15,19 @@ export interface DeleteSelection {
 export interface DeletePlan {
   /** The znodes to delete, parents before children. */
   readonly nodes: readonly PlannedNode[];
-  /** Znodes that stay because the session may not list all of their descendants. */
+  /** The znodes that cannot be deleted because the session may not list all of their descendants. */
   readonly undeletable: readonly string[];
   readonly summary: SelectionSummary;
 }
 
 /**
- * Plans the deletion of the walked znodes. A znode is skipped if it has changed since the user saw it, or if it has
- * a descendant that stays. The unselected descendants of a skipped znode stay as well.
+ * Plans the deletion of the scanned znodes. A znode is skipped if it has changed since the user saw it, or if one of
+ * its descendants is not deleted. The unselected descendants of a skipped znode are skipped too.
  *
- * @param descended whether the walk visited the descendants of the selected znodes
+ * @param descended Whether the scan visited the descendants of the selected znodes.
  */
 export function planDeletion(walk: Walk, selection: DeleteSelection, descended: boolean): DeletePlan {
-  // A parent's path is shorter than those of its children.
+  // Sorting by length puts parents first, because a parent's path is shorter than its children's paths.
   const walked = walk.planned.toSorted((a, b) => a.path.length - b.path.length);
   const known = new Set([...walked.map(({ path }) => path), ...walk.closed]);
   const changed = findChanged(walked, selection.expected);
@@ -77,7 +77,7 @@ function findWithUnselectedChildren(walked: readonly PlannedNode[], known: Reado
     .map(({ path }) => path);
 }
 
-/** Adds the walked ancestors of `paths`, because ZooKeeper cannot delete a znode that has children. */
+/** Returns `paths` together with their scanned ancestors, because ZooKeeper cannot delete a znode that has children. */
 function withAncestors(paths: readonly string[], known: ReadonlySet<string>): Set<string> {
   const result = new Set<string>();
   for (const path of paths) {

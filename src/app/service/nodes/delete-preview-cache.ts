@@ -11,10 +11,13 @@ interface Preview {
   readonly token: string;
   readonly connectionId: string;
   readonly path: string;
-  /** What goes below the node at `path`, which stays; null: the node itself. */
+  /**
+   * The selected descendants to delete, in which case the znode at `path` is not deleted. Null deletes the znode
+   * itself.
+   */
   readonly only: readonly string[] | null;
   readonly plan: DeletePlan;
-  /** Monotonic, ms. */
+  /** The expiry time on the monotonic clock. */
   readonly expiresMs: number;
 }
 
@@ -31,7 +34,11 @@ export class DeletePreviewCache {
     this.#previews = [...this.#previews, { ...preview, expiresMs }].slice(-PREVIEWS_MAX);
   }
 
-  /** @throws UsageError PreviewUnknown if the preview has expired, was already taken or is for another path */
+  /**
+   * Removes a preview from the cache and returns it.
+   *
+   * @throws UsageError PreviewUnknown if the preview has expired, was already taken or is for another path.
+   */
   take({ token, connectionId, path }: Pick<Preview, 'token' | 'connectionId' | 'path'>): Preview {
     const nowMs = this.#clock.monotonicMs();
     this.#previews = this.#previews.filter((preview) => preview.expiresMs > nowMs);

@@ -1,6 +1,6 @@
 /**
- * What a deletion would take: a walk of the subtree, breadth first, one getChildren2 for each node (which brings its
- * stat along, and no data). Bounded in requests under way and in nodes.
+ * Scans a subtree breadth first to find what a deletion would remove. It sends one getChildren2 per znode, which
+ * returns the stat but no data. Both the requests in flight and the number of znodes are limited.
  */
 
 import { isAnswer } from '../../../core/model/errors.ts';
@@ -12,54 +12,55 @@ import { joinPath } from '../../../core/model/zpath.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { createCancel, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 
-/** Requests of a walk under way at once. */
 const WALK_AT_ONCE_MAX = 32;
-/** However many a view asks for. */
+/** The hard limit on scanned znodes, regardless of the limit that the UI requests. */
 const NODES_MAX = 500_000;
 
 export interface PlannedNode {
   readonly path: string;
-  /** -1 for a node that does not show it: it goes whatever was done to it since. */
+  /**
+   * The data version, or -1 if the stat is unreadable. Such a znode is deleted even if it has changed since the scan.
+   */
   readonly version: number;
-  /** Null where it is not shown either. */
+  /** Null if the stat is unreadable. */
   readonly czxid: bigint | null;
   readonly ephemeral: boolean;
   readonly dataLength: number;
-  /** Present if a walk saw the znode's stat. */
+  /** Present if the scan could read the znode's stat. */
   readonly aversion?: number;
   readonly numChildren?: number;
   /** True if the user was promised an undo: the znode is deleted only after History has recorded it. */
   readonly mustRecord?: boolean;
-  /** The session sees masked digest hashes in the ACL. Only `checkAcls` sets this. */
+  /** Whether the session sees masked digest hashes in the ACL. Set only if `checkAcls` is true. */
   readonly aclMasked?: boolean;
 }
 
 export interface WalkOptions {
-  /** False visits only the given znodes, without their descendants. */
+  /** If false, only the given znodes are visited, not their descendants. */
   readonly descend?: boolean;
-  /** Also reads each ACL, to find those that History cannot record. */
+  /** If true, each ACL is also read, to find the ACLs that History cannot record. */
   readonly checkAcls?: boolean;
 }
 
 export interface Walk {
-  /** Parents before children. Without those of `closed`. */
+  /** The deletable znodes, parents before children. The paths in `closed` are not included. */
   readonly planned: readonly PlannedNode[];
-  /** Nodes that were found, readable or not. */
+  /** The number of znodes found, including unreadable ones. */
   readonly found: number;
   readonly unreadable: readonly string[];
-  /** Those of the unreadable that have children: nobody who cannot list these can delete them. */
+  /** The unreadable znodes that have children. They cannot be deleted, because their children cannot be listed. */
   readonly closed: readonly string[];
-  /** There are more nodes than the limit: the plan is not whole. */
+  /** Whether the scan stopped at the limit, so that the result is incomplete. */
   readonly truncated: boolean;
 }
 
 /**
- * Walks one subtree, or several that stand side by side.
+ * Scans one subtree, or several sibling subtrees.
  *
- * @param tops the topmost node of each
- * @param limit most nodes, the topmost included
- * @param onProgress told how many nodes have been looked at, of how many that are known
- * @throws KeeperError NoNode when the only topmost node is not there; CancelledError; weather
+ * @param roots The root of each subtree.
+ * @param limit The maximum number of znodes, including the roots.
+ * @param onProgress Receives the number of znodes inspected and the number found so far.
+ * @throws KeeperError NoNode if there is a single root and it does not exist, CancelledError, or a transient error.
  */
 export async function walkSubtree(
   connection: Pick<OpenConnection, 'client'>,
@@ -111,7 +112,7 @@ class Walker {
     const [only = ''] = tops.length === 1 ? tops : [];
     this.#found = tops.length;
     this.#truncated = tops.length > this.#limit;
-    // Level by level keeps parents before children without sorting.
+    // Scanning level by level keeps parents before children without sorting.
     for (let level = [...tops]; level.length > 0 && !this.#truncated;) level = await this.#walkLevel(level, only);
     return {
       planned: this.#planned,
@@ -144,7 +145,7 @@ class Walker {
 
   #take(path: string, looked: Looked | null, below: string[]): void {
     this.#done++;
-    // Gone since its parent was listed: nothing to delete.
+    // The znode was deleted after its parent was listed.
     if (looked === null) {
       this.#found--;
     } else {
@@ -160,7 +161,7 @@ class Walker {
     this.#onProgress(this.#done, this.#found);
   }
 
-  /** @returns null when there is no such node, and it is not the topmost */
+  /** @returns null if the znode does not exist. A missing root throws NoNode instead. */
   async #look(path: string, isTop: boolean, signal: CancelSignal): Promise<Looked | null> {
     try {
       const { children, stat } = await this.#connection.client.getChildren(path, { signal });
@@ -173,7 +174,10 @@ class Walker {
     return this.#lookFromOutside(path, signal);
   }
 
-  /** A deletion needs a right on the parent alone: a node that shows nothing of itself can go all the same. */
+  /**
+   * Inspects a znode that the session may not read. It can still be deleted, because that requires a permission on the
+   * parent only.
+   */
   async #lookFromOutside(path: string, signal: CancelSignal): Promise<Looked | null> {
     try {
       const { stat } = await findStat(this.#connection.client, path, { signal });

@@ -1,7 +1,7 @@
 /**
- * Deletes what a preview showed: children before parents, each with the version that was seen, and each written down
- * in the journal before. What changed or gained children since is left alone and reported. A lost connection stops
- * it, after finding out what became of the requests that were under way.
+ * Deletes the znodes that a preview showed, children before parents. Each znode is recorded in the journal first and
+ * deleted at the version that was seen. A znode that has changed or gained children since is skipped and reported. A
+ * lost connection stops the run, after the outcome of the requests in flight has been determined.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -22,7 +22,7 @@ import type { BeforeImage } from '../../../core/transfer/api.ts';
 import { readAfterLostReply } from './after-lost-reply.ts';
 import type { PlannedNode } from './delete-preview.ts';
 
-/** The session that deletes, and who is told of each node that went. */
+/** The session that performs a deletion, and the cache to notify of each deleted znode. */
 export interface Deleter {
   readonly client: ZooKeeper;
   readonly ended: boolean;
@@ -30,25 +30,25 @@ export interface Deleter {
 }
 
 const DELETES_AT_ONCE_MAX = 32;
-/** Data and ACL. */
+/** Each image takes one request for the data and one for the ACL. */
 const REQUESTS_PER_IMAGE = 2;
-/** So many nodes, or so much data of theirs, go to the journal's disk at once. */
+/** The limits, in znodes and in bytes of data, for one batch that is written to the journal. */
 const KEPT_AT_ONCE_MAX = 256;
 const KEPT_BYTES_MAX = 4 * 1024 * 1024;
-/** The most paths that `left` names. */
+/** The maximum number of skipped paths that the outcome lists in `left`. */
 const LEFT_MAX = 1_000;
 
-/** Why a planned znode must not be deleted after all. */
+/** The reason why a planned znode is skipped. */
 type SkipReason = 'gone' | 'recreated' | 'modified' | 'unreadable';
 
 /**
- * Runs the deletion.
+ * Runs a planned deletion.
  *
- * @param planned parents before children, as the preview found them
- * @param closed nodes that are not in the plan, because they have descendants that cannot be listed
- * @param onProgress told how many of the plan are through
- * @param journal where each node goes before it is deleted
- * @param together nodes that were chosen together go in one transaction, where they fit into one and none has changed
+ * @param planned The znodes from the preview, parents before children.
+ * @param undeletable The znodes that are not in the plan because their descendants cannot be listed.
+ * @param onProgress Receives the number of planned znodes processed so far.
+ * @param journal The operation in which each znode is recorded before it is deleted.
+ * @param preferAtomic Whether to use a single transaction if all znodes fit into one and none has changed.
  */
 export async function deletePlanned(
   connection: Deleter,
@@ -73,7 +73,7 @@ class DeleteRun {
   readonly #onProgress: (done: number) => void;
   readonly #journal: OpenOperation;
   readonly #left: { path: string; failure: Failure }[] = [];
-  /** Ancestors of what was left: they have children still, so that trying them would be in vain. */
+  /** The ancestors of skipped znodes. They still have children, so deleting them would fail. */
   readonly #blocked = new Set<string>();
   readonly #skipped = new Map<string, SkipReason>();
   /** The czxid of each znode that is in the journal and not yet known to be deleted. */
@@ -107,8 +107,8 @@ class DeleteRun {
   }
 
   async run(together: boolean): Promise<DeleteOutcome> {
-    // One session's requests are carried out in the order sent, so that going through the plan backwards puts
-    // every child before its parent, however many are under way.
+    // ZooKeeper executes a session's requests in order. Going through the plan backwards therefore deletes every child
+    // before its parent, even with many requests in flight.
     let end = this.#planned.length;
     while (end > 0 && this.#stopped === null && !this.#signal.aborted) {
       const start = this.#batchStart(end);
@@ -117,7 +117,7 @@ class DeleteRun {
       end = together && isWhole && (await this.#deleteAsOne()) ? 0 : await this.#deleteBatch(start, end);
     }
     await this.#resolveLostReplies();
-    // A lost connection has stopped nothing if every planned znode is known to be gone.
+    // Do not report the run as stopped if every planned znode is known to be gone, even though the connection was lost.
     if (this.#deleted + this.#alreadyGone === this.#planned.length) this.#stopped = null;
     // Undo must not recreate a znode that this run did not delete.
     for (const path of this.#recorded.keys()) this.#journal.withdraw(path, 'delete');
@@ -133,7 +133,7 @@ class DeleteRun {
     };
   }
 
-  /** Where a batch that ends here begins. */
+  /** Returns the start index of the batch that ends at `end`. */
   #batchStart(end: number): number {
     let start = end;
     let bytes = 0;
@@ -142,7 +142,11 @@ class DeleteRun {
     return start;
   }
 
-  /** Writes nodes down as they are. @returns false when that is not possible: then nothing of them may be deleted */
+  /**
+   * Records the current state of the znodes in the journal.
+   *
+   * @returns false if that fails. None of them may be deleted in that case.
+   */
   async #keep(nodes: readonly PlannedNode[]): Promise<boolean> {
     const read = (node: PlannedNode) => this.#readBeforeDelete(node);
     try {
@@ -158,7 +162,11 @@ class DeleteRun {
     }
   }
 
-  /** Checks that a znode is still the planned one. @returns its image, or null if it is skipped */
+  /**
+   * Checks that a znode still matches the plan.
+   *
+   * @returns The znode's image, or null if it must be skipped.
+   */
   async #readBeforeDelete(node: PlannedNode): Promise<BeforeImage | null> {
     const image = await imageOrPlaceholder(this.#connection.client, node.path, 'delete', this.#signal);
     const reason = findSkipReason(node, image);
@@ -167,7 +175,12 @@ class DeleteRun {
     return null;
   }
 
-  /** @returns false when it was refused: nothing is deleted, and one by one it shows which node stands in the way */
+  /**
+   * Deletes all planned znodes in one multi.
+   *
+   * @returns false if nothing was deleted. The caller then deletes them one by one, which reveals the znode that caused
+   *   the failure.
+   */
   async #deleteAsOne(): Promise<boolean> {
     if (this.#skipped.size > 0 || this.#signal.aborted) return false;
     try {
@@ -184,7 +197,7 @@ class DeleteRun {
     return true;
   }
 
-  /** @returns how many of the plan are still to be tried */
+  /** @returns The number of planned znodes that have not been attempted yet. */
   async #deleteBatch(start: number, end: number): Promise<number> {
     let next = end - 1;
     const worker = async (): Promise<void> => {
@@ -199,7 +212,7 @@ class DeleteRun {
     return next + 1;
   }
 
-  /** Not cancelled once it is sent: then its outcome would not be known. */
+  /** Deletes one znode. The request has no cancel signal, because cancelling it would leave its outcome unknown. */
   async #deleteOne(node: PlannedNode): Promise<void> {
     const { path, version } = node;
     const reason = this.#skipped.get(path);
@@ -229,7 +242,9 @@ class DeleteRun {
     this.#deleted++;
   }
 
-  /** The image stays in the journal, because the znode may have been deleted. */
+  /**
+   * Records a delete with an unknown outcome. The image stays in the journal, because the znode may have been deleted.
+   */
   #countUnconfirmed(path: string): void {
     this.#recorded.delete(path);
     this.#unconfirmed.push(path);
@@ -264,9 +279,9 @@ class DeleteRun {
   }
 
   /**
-   * Finds the znodes that still exist. One that another client has recreated has a new czxid, and does not count.
+   * Finds the znodes that still exist. A znode that another client has recreated has a new czxid and does not count.
    *
-   * @returns null if the server could not be read in time
+   * @returns null if the server could not be read in time.
    */
   async #findSurvivors(nodes: readonly PlannedNode[]): Promise<Set<string> | null> {
     const { client, ended } = this.#connection;
@@ -287,7 +302,7 @@ function findSkipReason(node: PlannedNode, image: BeforeImage | null): SkipReaso
   if (image === null) return 'gone';
   const { stat } = image;
   if (isPlaceholder(image) && node.mustRecord === true) return 'unreadable';
-  // The placeholder of a znode that hides its stat has no czxid to compare.
+  // If the stat is unreadable, the placeholder has no czxid to compare.
   if (isPlaceholder(image) && stat.czxid === 0n) return null;
   if (node.czxid !== null && stat.czxid !== node.czxid) return 'recreated';
   // A lower version comes from a server that lags behind. The versioned delete decides in that case.

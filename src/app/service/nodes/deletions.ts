@@ -1,6 +1,6 @@
 /**
- * Previews and deletions of subtrees. A preview is kept here under a token, for ten minutes; a deletion goes by the
- * token, once, so that it takes what was shown and nothing else.
+ * Previews and deletes subtrees. A preview is cached under a single-use token for ten minutes. A deletion must present
+ * that token, so it removes exactly what the user saw.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -29,7 +29,7 @@ export interface Deletions {
   run(params: Params<'node.delete'>, signal: CancelSignal): Promise<Result<'node.delete'>>;
 }
 
-/** Previews are held in memory, the newest few. */
+/** Creates the deletion service. It holds only the latest few previews, in memory. */
 export function createDeletions(
   ports: Pick<Ports, 'clock' | 'random'>,
   connections: ConnectionsService,
@@ -85,7 +85,7 @@ export function createDeletions(
       const { deleted, leftCount = 0 } = outcome;
       const detail =
         deleted === 1 && leftCount === 0 && only === null ? null : `${deleted} nodes deleted, ${leftCount} left alone`;
-      // After a partial run, the command would also delete the znodes that were left.
+      // Offer no console command after a partial run, because it would also delete the skipped znodes.
       const command = deleted === total ? equivalentCommand(plan) : undefined;
       if (deleted > 0) connection.feed.addWrite(only === null ? 'delete' : 'deleteBelow', path, null, detail, command);
       return outcome;
@@ -109,7 +109,11 @@ function reportProgress(clock: Ports['clock'], tell: Tell, jobId: string, getTot
   return { update, end };
 }
 
-/** The absolute paths of a selection. @throws UsageError BadPath */
+/**
+ * Returns the absolute paths of a selection.
+ *
+ * @throws UsageError BadPath if a path is invalid or belongs to ZooKeeper itself.
+ */
 function selectedPaths(client: ZooKeeper, path: string, only: readonly string[] | null): Set<string> {
   const paths = new Set(only === null ? [path] : only.map((relative) => joinPath(path, relative)));
   for (const selected of paths) {
@@ -122,7 +126,7 @@ function selectedPaths(client: ZooKeeper, path: string, only: readonly string[] 
   return paths;
 }
 
-/** The paths that have no ancestor in the set. */
+/** Returns the paths that have no ancestor in the set. */
 function topmost(paths: ReadonlySet<string>): string[] {
   return [...paths].filter(
     (path) =>
@@ -132,7 +136,10 @@ function topmost(paths: ReadonlySet<string>): string[] {
   );
 }
 
-/** The console command for the feed. It names planned znodes only, so that it cannot delete a skipped one. */
+/**
+ * Returns the equivalent console command for the feed. It names only planned znodes, so that it cannot delete a skipped
+ * one.
+ */
 function equivalentCommand({ nodes }: DeletePlan): string {
   return asCommand.on(nodes.length === 1 ? 'delete' : 'deleteall', topmost(new Set(nodes.map(({ path }) => path))));
 }

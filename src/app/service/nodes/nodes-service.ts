@@ -1,4 +1,4 @@
-/** The handlers of `node.*` that change nodes; reading is the sources' (../sources). */
+/** Handles the `node.*` calls that write, delete and rename znodes. The sources service handles reads. */
 
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf } from '../context.ts';

@@ -1,4 +1,7 @@
-/** Reading and writing a node's data. A write names the version that was shown; a conflict brings what stands there now. */
+/**
+ * Reads and writes the data of a znode. A write is conditional on the version that the user saw, and a conflict returns
+ * the current value.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { findStat } from '../../../core/client/presence.ts';
@@ -11,7 +14,11 @@ import { OtherNode, type Kept } from '../history/keep.ts';
 import { readInfoOf } from '../connections/read-info.ts';
 import { plainData } from '../util/plain-bytes.ts';
 
-/** Data and stat. @param watch whether the view wants to be told when it changes */
+/**
+ * Reads the data and stat of a znode.
+ *
+ * @param watch Whether to notify the UI when the znode changes.
+ */
 export async function readNode(
   connection: OpenConnection,
   path: string,
@@ -26,10 +33,10 @@ export async function readNode(
 }
 
 /**
- * The same behind a `sync`. Whichever server answers the read, it has what the leader had then: a session is never let
- * in by a server that has seen less than the session has.
+ * Reads a znode after a `sync`, so the result is at least as new as the leader's state at that time. This holds even
+ * after a reconnect, because a server never accepts a session that has seen a newer zxid than its own.
  *
- * @throws KeeperError NotReadOnly from a server that has lost its quorum
+ * @throws KeeperError NotReadOnly if the server has lost its quorum.
  */
 export async function readNewest(
   connection: OpenConnection,
@@ -41,7 +48,7 @@ export async function readNewest(
   return { ...(await readNode(connection, path, watch, signal)), newest: true };
 }
 
-/** The stat alone; null when there is no such node. */
+/** Reads only the stat of a znode. Returns null if the znode does not exist. */
 export async function readStat(
   connection: OpenConnection,
   path: string,
@@ -52,11 +59,11 @@ export async function readStat(
 }
 
 /**
- * Sets a node's data if it is still the node that was shown, at that version. What stands there goes to the journal first; when
- * the journal's disk refuses, nothing is written.
+ * Sets the data of a znode if it is still the same znode and version that the user saw. The old value is recorded in
+ * the journal first, and nothing is written if that fails.
  *
- * @throws KeeperError other than BadVersion and NoNode; ConnectionLostError, after which it is not known whether
- *   the data was set unless the error says that a retry is safe
+ * @throws KeeperError other than BadVersion and NoNode.
+ * @throws ConnectionLostError. Unless its `retrySafe` is true, the data may have been set.
  */
 export async function writeNode(
   connection: OpenConnection,
@@ -92,5 +99,5 @@ export async function writeNode(
   }
 }
 
-/** Whether a write found something else than what was shown. */
+/** Whether a write failed because the znode had changed since the user saw it. */
 export const isConflict = (error: unknown): boolean => error instanceof OtherNode || isAnswer(error, 'BadVersion');

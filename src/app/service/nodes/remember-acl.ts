@@ -5,7 +5,7 @@ import type { Stat } from '../../../core/model/stat.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 
 export function rememberAcl({ notes }: OpenConnection, path: string, acl: readonly Acl[], stat: Stat): void {
-  // Most znodes are open, and sharing one list for them keeps the notes small.
+  // Most znodes have the open ACL, and sharing one array for them keeps the cache small.
   notes.acls.set(path, { acl: equalAcls(acl, OPEN_ACL) ? OPEN_ACL : acl, czxid: stat.czxid, aversion: stat.aversion });
 }
 

@@ -1,7 +1,7 @@
 /**
- * A node under another name. ZooKeeper has no such request: what is small enough is copied and deleted in one
- * transaction, so that others see either all of it here or all of it there. Must hold: each node is deleted at the
- * version that was copied, and is in the journal before.
+ * Renames a znode. ZooKeeper has no rename operation, so a small subtree is copied and deleted in one transaction, and
+ * other clients see it under exactly one name. Each znode is journaled first and deleted at the version that was
+ * copied.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -19,12 +19,19 @@ import { sendRecordedMulti, type MultiDeps } from '../history/record-multi.ts';
 import { walkSubtree, type Walk } from './delete-preview.ts';
 import { isUndeletable } from './system-paths.ts';
 
-/** What one transaction may hold: it goes to every server as one packet, which jute.maxbuffer bounds (1 MB as delivered). */
+/**
+ * The size limits for a rename. Its transaction goes to every server as one packet, which jute.maxbuffer limits (1 MB
+ * by default).
+ */
 export const RENAMED_NODES_MAX = 500;
 const BYTES_MAX = 400_000;
 const READS_AT_ONCE_MAX = 16;
 
-/** @throws UsageError BadPath; KeeperError NoNode */
+/**
+ * Reports what renaming a znode would involve.
+ *
+ * @throws UsageError BadPath, or KeeperError NoNode.
+ */
 export async function previewRename(
   connection: OpenConnection,
   { path }: Params<'node.renamePreview'>,
@@ -42,10 +49,12 @@ export async function previewRename(
 }
 
 /**
- * Renames a node within its parent. Ephemeral nodes belong to their sessions: they are deleted, and not made anew.
+ * Renames a znode within its parent. Ephemeral descendants belong to their sessions, so they are deleted and not
+ * recreated. Nothing is changed if one of these errors is thrown.
  *
- * @throws UsageError BadPath, TooLargeAtOnce, NotCopied (something of it cannot be copied), FileFailed (the journal);
- *   KeeperError NodeExists; BadVersion, NotEmpty (changed meanwhile): nothing was done
+ * @throws UsageError BadPath, TooLargeAtOnce, NotCopied if a znode cannot be copied, or FileFailed if the journal
+ *   fails.
+ * @throws KeeperError NodeExists, or BadVersion or NotEmpty if the subtree changed in the meantime.
  */
 export async function renameNode(
   connection: OpenConnection,
@@ -83,12 +92,16 @@ function look(connection: OpenConnection, path: string, signal: CancelSignal): P
 
 function fits({ planned, truncated }: Walk): boolean {
   let bytes = 0;
-  // Each goes with its path twice, and an ACL.
+  // This estimate allows for each znode's old path, new path and ACL.
   for (const { path, dataLength } of planned) bytes += dataLength + 3 * path.length + 100;
   return !truncated && bytes <= BYTES_MAX;
 }
 
-/** New nodes from the top down, then the old ones from the bottom up. @param images parents before children */
+/**
+ * Creates the new znodes top-down, and then deletes the old ones bottom-up.
+ *
+ * @param images The znodes, parents before children.
+ */
 function opsOf(images: readonly BeforeImage[], from: string, to: string): MultiOp[] {
   const kept = images.filter(({ kind }) => kind !== 'ephemeral');
   return [

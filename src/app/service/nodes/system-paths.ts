@@ -1,6 +1,6 @@
 import { isSystemPath, type SystemScope } from '../../../core/transfer/rules.ts';
 
-/** ZooKeeper refuses to delete these (PrepRequestProcessor). The quotas below them can be deleted. */
+/** The paths that ZooKeeper refuses to delete (PrepRequestProcessor). The quotas below them can be deleted. */
 const ZOOKEEPER_PATHS: readonly string[] = ['/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
 
 /** Whether the server refuses to delete this znode. ClickHouse Keeper protects its whole system subtree. */

@@ -1,4 +1,4 @@
-/** A node with all that a session can read of it, at once: to be kept, or to be set beside another. */
+/** Reads the data, stat and ACL of a znode together, for the journal or for a comparison. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
@@ -10,11 +10,11 @@ import type { NodeRecord } from '../../../core/transfer/record.ts';
 export type WholeNode = Pick<NodeRecord, 'data' | 'acl' | 'aclMasked' | 'kind' | 'ttlMs'> & { readonly stat: Stat };
 
 /**
- * Data, Stat and ACL. Without the ACL the data is still worth having: one that is refused is null. Container and TTL nodes
- * look persistent: DataNode.copyStat hides what their owner says.
+ * Reads the data, stat and ACL of a znode. The ACL is null if the session may not read it, because the data is still
+ * useful. Container and TTL znodes appear as persistent, because DataNode.copyStat hides their special ephemeralOwner.
  *
- * @returns null when it is not there
- * @throws KeeperError NoAuth where the data may not be read; weather; CancelledError
+ * @returns null if the znode does not exist.
+ * @throws KeeperError NoAuth if the data may not be read, a transient error, or CancelledError.
  */
 export async function readWhole(client: ZooKeeper, path: string, signal: CancelSignal): Promise<WholeNode | null> {
   try {

@@ -1,4 +1,4 @@
-/** A saved connection by what people call it, or by what it reaches. */
+/** Finds a saved connection by its name, or by its servers and access settings. */
 
 import { direct, type Access } from '../../contract/access.ts';
 import type { Profile } from '../../contract/connections.ts';
@@ -8,8 +8,10 @@ import { UsageError } from '../../../core/model/errors.ts';
 const SHOWN_MAX = 20;
 
 /**
- * @param name its name, or `group/name`; upper and lower case count only where they tell two apart
- * @throws UsageError UnknownProfile, AmbiguousProfile: each says what there is
+ * Returns the saved connection with the given name. An exact match takes precedence over a case-insensitive one.
+ *
+ * @param name The connection's name, or `group/name`.
+ * @throws UsageError UnknownProfile or AmbiguousProfile. The message lists the candidates.
  */
 export function profileByName(profiles: readonly Profile[], name: string): Profile {
   const wanted = name.trim();
@@ -28,8 +30,8 @@ export function profileByName(profiles: readonly Profile[], name: string): Profi
 }
 
 /**
- * The connection to these servers by this way, if there is one. Nothing was said of the way: any will do. What people
- * add in the app (a certificate that they accept, addresses) makes it no other one.
+ * Finds the saved connection with these servers and access settings. If `access` has no settings, any access settings
+ * match. Settings that can only be added in the app (accepted certificates, address mappings) are ignored.
  */
 export function profileReaching(
   profiles: readonly Profile[],
@@ -57,7 +59,7 @@ const typedPart = ({ tls, sasl, ssh, kerberos, kubernetes }: Access): string =>
 const wholeName = ({ group, name }: Profile): string => (group === null ? name : `${group}/${name}`);
 const namesOf = (profile: Profile): readonly string[] => [profile.name, wholeName(profile)];
 
-/** What may have been meant, else what there is. */
+/** Suggests connections with similar names, or lists all connections if none is similar. */
 function instead(profiles: readonly Profile[], wanted: string): string {
   if (profiles.length === 0) return 'none is saved here';
   const near = profiles.filter((profile) =>
@@ -71,13 +73,16 @@ function listed(profiles: readonly Profile[], between = ', '): string {
   return [...names, ...(profiles.length > SHOWN_MAX ? [`${profiles.length - SHOWN_MAX} more`] : [])].join(between);
 }
 
-/** Part of the other, or a slip or two away. */
+/** Whether one name contains the other, or they differ only by a few typos. */
 function isNear(name: string, wanted: string): boolean {
   if (Math.min(wanted.length, name.length) >= 3 && (name.includes(wanted) || wanted.includes(name))) return true;
   return slips(name, wanted) <= Math.max(1, Math.floor(wanted.length / 3));
 }
 
-/** How many characters have to be put in, taken out, changed or swapped with the next one to get from one to the other. */
+/**
+ * Returns the number of insertions, deletions, substitutions and swaps of adjacent characters that turn one string into
+ * the other.
+ */
 function slips(from: string, to: string): number {
   let beforeLast: number[] = [];
   let last = Array.from({ length: to.length + 1 }, (_, index) => index);

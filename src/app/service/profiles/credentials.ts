@@ -1,4 +1,4 @@
-/** Secrets of a profile's auth entries: where they are kept, and what goes over the wire. */
+/** Looks up the secrets of a profile's auth entries and access settings, and converts credentials to auth packets. */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
 import type { AuthInfo } from '../../../core/client/api.ts';
@@ -6,7 +6,7 @@ import type { ProfileDraft } from '../../contract/connections.ts';
 import { ACCESS_SECRETS, type AccessSecretName } from '../../contract/access.ts';
 import type { AccessSecrets, SecretStore } from '../ports.ts';
 
-/** One set of credentials with its secret, as a session sends it. */
+/** The scheme, user and secret that a session sends in one auth packet. */
 export interface Credentials {
   readonly scheme: string;
   readonly user: string;
@@ -19,23 +19,29 @@ export function sameUser(a: User, b: User): boolean {
   return a.scheme === b.scheme && a.user === b.user;
 }
 
-/** The key of a profile's auth entry in the SecretStore. */
+/** Returns the SecretStore key for an auth entry of a profile. */
 export function secretKey(profileId: string, entryId: string): string {
   return `profile/${profileId}/auth/${entryId}`;
 }
 
-/** The key of a password of a profile's access settings in the SecretStore. */
+/** Returns the SecretStore key for a password in a profile's access settings. */
 export function accessSecretKey(profileId: string, name: AccessSecretName): string {
   return `profile/${profileId}/access/${name}`;
 }
 
-/** What was given for a need of a profile since the app began; null: to be left out. */
+/**
+ * Returns the secret that the user has provided for a profile during this run. Null means that the user chose to
+ * connect without it, and undefined means that none was provided.
+ */
 export type GivenSecret = (profileId: string, needId: string) => string | null | undefined;
 
-/** The id of the need for a password of the access settings. */
+/** Returns the id under which a password of the access settings is requested from the user. */
 export const accessNeedId = (name: AccessSecretName): string => `access/${name}`;
 
-/** The access passwords of a draft: what the dialog holds, and what is stored, or was given, where it holds nothing. */
+/**
+ * Returns the access passwords for an unsaved profile. A value entered in the dialog takes precedence over a stored or
+ * previously provided one.
+ */
 export async function accessSecretsOfDraft(
   secrets: SecretStore,
   draft: ProfileDraft,
@@ -53,7 +59,8 @@ export async function accessSecretsOfDraft(
 }
 
 /**
- * The bytes of an auth packet: `user:secret` where there is a user (digest), else the secret alone.
+ * Converts credentials to an auth packet. Its payload is `user:secret` for the digest scheme or if there is a user, and
+ * otherwise only the secret.
  */
 export function authInfoOf(credentials: Credentials): AuthInfo {
   const { scheme, user, secret } = credentials;
@@ -62,9 +69,10 @@ export function authInfoOf(credentials: Credentials): AuthInfo {
 }
 
 /**
- * The credentials of a draft: what the dialog holds, and what is stored, or was given, where it holds nothing.
+ * Returns the credentials for an unsaved profile. A secret entered in the dialog takes precedence over a stored or
+ * previously provided one.
  *
- * @returns `unknown`: the names of those without the secret that they need
+ * @returns The usable credentials in `found`, and the names of digest users without a password in `unknown`.
  */
 export async function credentialsOfDraft(
   secrets: SecretStore,

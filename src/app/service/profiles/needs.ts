@@ -1,7 +1,7 @@
 /**
- * What a session to a profile has to know and is not stored: one list of named needs, and what people gave for them.
- * Must hold: what is given stays in memory, and ends with its connection unless it is to be kept; a need that nobody
- * answered is refused, never sent as an empty secret.
+ * Tracks the secrets that a profile requires but that are not stored, and the values that the user has provided for
+ * them. Provided values stay in memory, and are dropped when the connection closes unless the user chose to retain
+ * them. A missing secret causes an error and is never sent as an empty string.
  */
 
 import { ACCESS_SECRETS, type AccessSecretName } from '../../contract/access.ts';
@@ -13,7 +13,7 @@ import { accessNeedId, accessSecretKey, secretKey, type Credentials, type GivenS
 
 type Entry = Profile['auth'][number];
 
-/** All secrets of a session; `leftOut` names those that a person chose to go without. */
+/** All secrets for a session. `leftOut` names the secrets that the user chose to connect without. */
 export interface SessionSecrets {
   readonly credentials: Credentials[];
   readonly accessSecrets: AccessSecrets;
@@ -21,33 +21,38 @@ export interface SessionSecrets {
 }
 
 export interface Needs {
-  /** All that is not stored and has to be, also what was answered meanwhile. A new kind of secret is asked for here. */
+  /**
+   * Lists the required secrets that are not stored, including those already provided. Add any new kind of secret here.
+   */
   missing(profile: Profile): Promise<Need[]>;
-  /** Answers needs by their ids; those that are not there are ignored. */
+  /** Provides values for required secrets by id. Unknown ids are ignored. */
   give(
     profile: Profile,
     secrets: readonly { readonly id: string; readonly secret: string | null }[],
     keep: boolean,
   ): Promise<void>;
-  /** Passwords of the access settings that were handed in when the app was started; they last until it ends. */
+  /** Provides the access passwords that were passed when the app started. They are retained until it exits. */
   handIn(profileId: string, secrets: AccessSecrets): void;
   /**
-   * What a session needs, stored or given.
+   * Returns the stored and provided secrets for a session.
    *
-   * @throws UsageError SecretsMissing while a need has no answer
+   * @throws UsageError SecretsMissing if a required secret has not been provided.
    */
   secrets(profile: Profile): Promise<SessionSecrets>;
   readonly given: GivenSecret;
-  /** A password of its access was wrong: where it was given, it is asked for again when the connection is opened again. */
+  /**
+   * Drops provided access passwords that were rejected, so that the user is prompted again when the connection is
+   * reopened.
+   */
   refused(profileId: string, names: readonly AccessSecretName[]): void;
-  /** The connection is closed: what was not to be kept is forgotten. */
+  /** Drops a profile's provided secrets, except those that the user chose to retain. */
   closed(profileId: string): void;
-  /** The profile was changed or removed: what was given for something that is another now is forgotten. */
+  /** Drops the provided secrets whose settings have changed, or all of them if the profile was removed. */
   changed(before: Profile, now: Profile | null): void;
 }
 
 interface Given {
-  /** Null: to be left out. */
+  /** Null if the user chose to connect without this secret. */
   readonly secret: string | null;
   readonly keep: boolean;
 }
@@ -68,7 +73,7 @@ export function createNeeds(store: SecretStore): Needs {
       if ((await stored.auth(profile, entry)) === null) needs.push({ id, kind: 'auth', scheme, user });
     }
     for (const kind of accessNames(profile)) {
-      // ssh asks by itself, and only when it comes to it: an agent may have the key.
+      // ssh prompts for its own password only when it needs one, because an agent may have the key.
       if (kind === 'ssh') continue;
       const user = kind === 'sasl' ? (profile.access.sasl?.user ?? '') : '';
       if ((await stored.access(profile, kind)) === null) needs.push({ id: accessNeedId(kind), kind, scheme: '', user });
@@ -120,11 +125,15 @@ export function createNeeds(store: SecretStore): Needs {
   };
 }
 
-/** @returns null: it has to be known, and is not stored */
+/**
+ * Returns a function that reads the stored secret of an auth entry. That function returns null if a secret is required
+ * but not stored.
+ */
 function storedAuth(store: SecretStore) {
   return async ({ id }: Profile, entry: Entry): Promise<string | null> => {
     if (entry.hasSecret) return store.get(secretKey(id, entry.id));
-    // Schemes other than digest may need no secret at all (ip, or one that the connection itself proves).
+    // Schemes other than digest may need no secret, for example `ip` or a scheme that authenticates the connection
+    // itself.
     return entry.scheme === 'digest' ? null : '';
   };
 }
@@ -133,7 +142,7 @@ function storedAccess(store: SecretStore) {
   return ({ id }: Profile, name: AccessSecretName): Promise<string | null> => store.get(accessSecretKey(id, name));
 }
 
-/** The passwords that the access settings need: those that were stored once, and a SASL user's always. */
+/** Lists the passwords that the access settings require: the SASL password, and any other that was saved before. */
 function accessNames({ access: { tls, sasl, ssh }, keptSecrets }: Profile): readonly AccessSecretName[] {
   return ACCESS_SECRETS.filter((name) => {
     if (name === 'sasl') return sasl !== null;
@@ -141,7 +150,7 @@ function accessNames({ access: { tls, sasl, ssh }, keptSecrets }: Profile): read
   });
 }
 
-/** What a need belongs to, to be compared. */
+/** Serializes the settings that a required secret belongs to, so that changes to them can be detected. */
 function partOf({ auth, access, keptSecrets }: Profile, needId: string): string {
   return JSON.stringify(auth.find(({ id }) => id === needId) ?? [access, keptSecrets]);
 }

@@ -14,7 +14,7 @@ export interface ConnectionTarget {
 }
 
 /**
- * Finds a saved production connection that shares a server with the target and is better protected than the target.
+ * Finds a saved production connection that shares a server with the target and has stricter safeguards than the target.
  * Server order and chroots are ignored. Host names are not resolved, so a name does not match its IP address.
  */
 export function findProductionProfile(saved: readonly Profile[], target: ConnectionTarget): Profile | undefined {
@@ -55,7 +55,7 @@ function isSameNetwork(a: Access, b: Access, { host }: HostPort): boolean {
   return !(isTunnelled(a) || isTunnelled(b)) || !isLoopback(host);
 }
 
-/** Null stands for kubectl's current setting, which may be the one that the other connection names. */
+/** Null means kubectl's current setting, which could be the same as the other connection's explicit setting. */
 const maybeEqual = (a: string | null, b: string | null): boolean => a === null || b === null || a === b;
 
 const sshHostOf = (destination: string): string => destination.replace(/^(?:.*@|ssh:\/\/)/, '').toLowerCase();

@@ -1,6 +1,6 @@
 /**
- * Saved connections. In: drafts from the dialog. Out: profiles without secrets.
- * Must hold: a profile that is saved has a connect string that the client can read; a secret is never in the document.
+ * Stores the saved connections (profiles). Every saved profile has a valid connect string, and secrets are never
+ * written to the profiles document.
  */
 
 import * as v from 'valibot';
@@ -21,8 +21,9 @@ import { accessSecretKey, secretKey } from './credentials.ts';
 import type { Needs } from './needs.ts';
 
 /**
- * 2: with `access`; 3: with Kerberos and Kubernetes in it. What an older release would leave out of it, it must not open:
- * it would send passwords in the clear, or to another server of that name.
+ * Version 2 added `access`, and version 3 added Kerberos and Kubernetes to it. An older release must refuse a newer
+ * document. If it ignored these settings, it could send passwords in plaintext or to a different server with the same
+ * name.
  */
 const PROFILES_VERSION = 3;
 const PROFILES_DOCUMENT: DocumentSpec<{ profiles: Profile[] }> = {
@@ -32,39 +33,50 @@ const PROFILES_DOCUMENT: DocumentSpec<{ profiles: Profile[] }> = {
   empty: { profiles: [] },
 };
 
-/** Reads the saved connections without ever changing their file. @throws UsageError StoreFailed */
+/**
+ * Reads the saved connections without ever changing their file.
+ *
+ * @throws UsageError StoreFailed if the file is damaged or too new.
+ */
 export async function readProfiles(store: Pick<Store, 'load' | 'name'>): Promise<Profile[]> {
   return (await readDocument(store, PROFILES_DOCUMENT)).profiles;
 }
 
 export interface ProfilesService {
   list(): Promise<readonly Profile[]>;
-  /** @throws UsageError UnknownProfile */
+  /** @throws UsageError UnknownProfile if there is no profile with this id. */
   get(id: string): Promise<Profile>;
   /**
-   * @param labId for the profile of a local server
-   * @throws UsageError BadConnectString, UnknownProfile, StoreFailed
+   * Creates or updates a profile.
+   *
+   * @param labId The id of the local ensemble, if the profile belongs to one.
+   * @throws UsageError BadConnectString, UnknownProfile or StoreFailed.
    */
   save(draft: ProfileDraft, labId?: string): Promise<Profile>;
-  /** Saves new ones: all of them, or none. @throws UsageError BadConnectString, StoreFailed, SecretsLocked */
+  /**
+   * Saves several new profiles, either all or none.
+   *
+   * @throws UsageError BadConnectString, StoreFailed or SecretsLocked.
+   */
   addAll(drafts: readonly ProfileDraft[]): Promise<Profile[]>;
-  /** Removes it with its secrets; one that is not there is ignored. */
+  /** Removes a profile and its secrets. An unknown id is ignored. */
   remove(id: string): Promise<void>;
   /**
-   * Keeps a password of its access, given while it was opened. Never rejects: what cannot be kept is asked for again. One
-   * for a profile that is gone is ignored.
+   * Saves an access password that the user entered while connecting. The promise never rejects, because a password that
+   * cannot be saved is simply prompted for again. An unknown profile is ignored.
    */
   keepSecret(id: string, name: AccessSecretName, secret: string): Promise<void>;
-  /** Notes that it was opened now. */
+  /** Records the time at which the profile was last opened. */
   touch(id: string, atMs: number): Promise<void>;
-  /** One was saved or removed: as it was, null for a new one, and as it is, null for one that is gone. */
+  /**
+   * Fires when a profile is saved or removed. `before` is null for a new profile, and `now` is null for a removed one.
+   */
   readonly changed: Event<ProfileChange>;
 }
 
 export type ProfileChange =
   { readonly before: Profile | null; readonly now: Profile } | { readonly before: Profile; readonly now: null };
 
-/** The saved connections on their document. */
 export function createProfiles(
   store: Store,
   secrets: SecretStore,
@@ -136,14 +148,15 @@ function profileOf(draft: ProfileDraft, before: Profile | null, labId: string | 
   parseConnectString(draft.connectString);
   const known = new Map((before?.auth ?? []).map((entry) => [entry.id, entry]));
   const auth = draft.auth.map((entry) => {
-    // An id that this profile does not know is not taken over: it could name another profile's secret.
+    // Never reuse an entry id that this profile does not already have, because it could refer to another profile's
+    // secret.
     const old = entry.id === null ? undefined : known.get(entry.id);
     return { id: old?.id ?? newId(random), scheme: entry.scheme, user: entry.user, hasSecret: old?.hasSecret ?? false };
   });
   const { accessSecrets: _typed, ...plain } = draft;
   return {
     ...plain,
-    // Older releases and other clients read it, too.
+    // Store the standard form, which older releases and other clients can also parse.
     connectString: plainConnectString(draft.connectString),
     id: before?.id ?? newId(random),
     auth,
@@ -153,13 +166,20 @@ function profileOf(draft: ProfileDraft, before: Profile | null, labId: string | 
   };
 }
 
-/** Secrets first: a profile that claims a secret which is not there is worse than a secret nobody refers to. */
+/**
+ * Stores a draft's secrets. Call this before saving the profile, because a profile that refers to a missing secret is
+ * worse than an unused secret.
+ */
 async function withSecrets(secrets: SecretStore, profile: Profile, draft: ProfileDraft): Promise<Profile> {
   const auth = await storeSecrets(secrets, profile, draft);
   return { ...profile, auth, keptSecrets: await storeAccessSecrets(secrets, profile, draft) };
 }
 
-/** Stores what the draft brings. @returns the entries, each saying whether there is a secret now */
+/**
+ * Stores the secrets of a draft's auth entries.
+ *
+ * @returns The entries with `hasSecret` updated.
+ */
 async function storeSecrets(secrets: SecretStore, profile: Profile, draft: ProfileDraft): Promise<Profile['auth']> {
   const out: Profile['auth'] = [];
   for (const [index, entry] of profile.auth.entries()) {
@@ -170,7 +190,11 @@ async function storeSecrets(secrets: SecretStore, profile: Profile, draft: Profi
   return out;
 }
 
-/** Stores the passwords of the access settings that the draft brings. @returns those that are kept now */
+/**
+ * Stores the access passwords of a draft.
+ *
+ * @returns The names of all access passwords that are now stored.
+ */
 async function storeAccessSecrets(
   secrets: SecretStore,
   { id, keptSecrets }: Profile,
@@ -187,7 +211,7 @@ async function storeAccessSecrets(
   return [...kept];
 }
 
-/** Forgets the secrets that were there before and are no longer referred to. */
+/** Deletes the stored secrets that the profile no longer refers to. */
 async function forgetSecrets(
   secrets: SecretStore,
   profileId: string,
@@ -203,7 +227,9 @@ async function forgetSecrets(
   }
 }
 
-/** The handlers of `profiles.*`, but for the test, and of what a profile needs to be opened. */
+/**
+ * Creates the handlers that list, save and remove profiles, and those that request and provide their missing secrets.
+ */
 export function profileHandlers(
   profiles: ProfilesService,
   needs: Needs,

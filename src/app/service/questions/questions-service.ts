@@ -1,6 +1,6 @@
 /**
- * Questions that wait for a person. In: what the way to a server asks. Out: one answer, or none. Must hold: each is
- * answered once, shown by one view at a time, and gone when whoever asked takes it back.
+ * Manages the prompts that routes show to the user, such as for an SSH password. Each prompt is answered at most once,
+ * is shown by one renderer at a time, and disappears when its route cancels it.
  */
 
 import type { Random } from '../../../core/base/random.ts';
@@ -13,20 +13,24 @@ import { newId } from '../util/ids.ts';
 interface Waiting {
   readonly question: Question;
   readonly answer: (answer: WayAnswer | null) => void;
-  /** The view that shows it. */
+  /** The renderer that is showing the prompt. */
   shownBy: Caller | null;
 }
 
 export interface QuestionsService {
-  /** Asks on behalf of a connection. @param connection its name */
+  /**
+   * Creates the prompt function for one connection.
+   *
+   * @param connection The connection's name.
+   */
   asker(connection: string): AskPerson;
   list(): Question[];
   take(id: string, by: Caller): boolean;
-  /** @param answer null: the person gives up */
+  /** @param answer Null if the user dismissed the prompt. */
   answer(id: string, answer: WayAnswer | null): void;
 }
 
-/** The questions of the app, for all its connections. */
+/** Creates the prompt service, which all connections share. */
 export function createQuestions(random: Random, tell: Tell): QuestionsService {
   const waiting = new Map<string, Waiting>();
   const list = (): Question[] => [...waiting.values()].map(({ question }) => question);
@@ -63,7 +67,7 @@ export function createQuestions(random: Random, tell: Tell): QuestionsService {
   };
 }
 
-/** The handlers of `questions.*`. */
+/** Creates the handlers for the `questions.*` calls. */
 export function questionHandlers(
   questions: QuestionsService,
 ): HandlersOf<'questions.list' | 'questions.take' | 'questions.answer'> {

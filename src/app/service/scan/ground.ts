@@ -1,4 +1,7 @@
-/** What a search or a measuring goes over: an ensemble or a file, at the pace that a person sets. */
+/**
+ * Provides the znodes that a search or a space measurement scans, from a live ensemble or from a file, at the rate that
+ * the user sets.
+ */
 
 import type { WalkCounts } from '../../contract/scan.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
@@ -15,13 +18,13 @@ import { LiveWalk, type WalkOptions } from '../../../core/transfer/walk/live-wal
 
 const UNREADABLE_NAMED_MAX = 20;
 
-/** What is needed of the nodes; a file gives all that it has. */
+/** The data that a scan needs of each znode. A file always provides everything that it has. */
 type Needs = Pick<WalkOptions, 'acl' | 'data' | 'within'>;
 
 export interface Ground {
-  /** Null for a file. */
+  /** The connection to the live ensemble, or null for a file. */
   readonly endpoint: Endpoint | null;
-  /** As in RecordSource. */
+  /** Whether the source can distinguish container and TTL znodes from persistent ones. */
   readonly kinds: boolean;
   readonly acls: boolean;
   entries(root: string, needs: Needs): AsyncIterable<readonly SourceEntry[]>;
@@ -30,13 +33,17 @@ export interface Ground {
 export interface Walking {
   readonly ground: Ground;
   readonly control: Control;
-  /** Counted up while it goes. */
+  /** The counters, which the scan updates as it runs. */
   readonly counts: WalkCounts;
-  /** After every few nodes. The walk waits for it, so that a slow reader holds it back. */
+  /** Called after every few znodes. The scan awaits it, so that a slow consumer slows the scan down. */
   readonly onStep: () => void | Promise<void>;
 }
 
-/** @throws as Endpoint.prepare */
+/**
+ * Connects the endpoint and returns a scan source for the live ensemble.
+ *
+ * @throws The endpoint's error if it cannot connect.
+ */
 export async function liveGround(endpoint: Endpoint): Promise<Ground> {
   await endpoint.prepare();
   return {
@@ -48,7 +55,11 @@ export async function liveGround(endpoint: Endpoint): Promise<Ground> {
   };
 }
 
-/** @throws UsageError BadExport, FileFailed; CancelledError */
+/**
+ * Validates an export file and returns a scan source for it.
+ *
+ * @throws UsageError (BadExport, FileFailed) or CancelledError.
+ */
 export async function fileGround(input: ExportInput, tools: TransferTools, { signal }: Control): Promise<Ground> {
   const checked = await checkFile(input, tools, () => throwIfCancelled(signal));
   return {
@@ -74,9 +85,9 @@ export async function fileGround(input: ExportInput, tools: TransferTools, { sig
 }
 
 /**
- * Visits every node at and below the root, a node before its children; `/zookeeper` only from within.
+ * Visits `root` and all its descendants, parents before children. `/zookeeper` is included only if `root` is inside it.
  *
- * @throws KeeperError NoNode for the root; as RecordSource.read
+ * @throws KeeperError (NoNode) if `root` does not exist, or any read error of the source.
  */
 export async function visitAll(
   { ground, control, counts, onStep }: Walking,

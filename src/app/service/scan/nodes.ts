@@ -1,6 +1,6 @@
 /**
- * Reads nodes within a bound, and remembers what could not be read. In: a source, or a session of a search. Must hold:
- * what is asked is counted; a node wider than LISTED_MAX is counted and not listed.
+ * Reads znodes within a request budget, and records the paths that were unreadable. Every request is counted against
+ * the budget.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -12,15 +12,15 @@ import { NameList } from '../../../core/transfer/walk/name-list.ts';
 import type { Source } from '../sources/source.ts';
 import { findStat } from '../../../core/client/presence.ts';
 
-/** More children than this are counted and not listed. */
+/** If a znode has more children than this, only their number is reported. */
 export const LISTED_MAX = 20_000;
 const UNREADABLE_SHOWN = 100;
 
-/** One request each. */
+/** The basic reads on a connection or file. Each method sends one request. */
 export interface Nodes {
   /** True for an export that has no ephemeral znodes. */
   readonly lacksEphemerals?: boolean;
-  /** The server's traits, which are known after the first request. Absent for a file. */
+  /** Returns the server's traits, which are known after the first request. Undefined for a file. */
   readonly getTraits?: () => ServerTraits;
   stat(path: string): Promise<Stat | null>;
   names(path: string, watch: boolean): Promise<NameList>;
@@ -49,7 +49,7 @@ export const nodesOfEndpoint = (endpoint: Endpoint): Nodes => ({
 
 export interface Listed {
   readonly stat: Stat;
-  /** Null: there are more than LISTED_MAX. */
+  /** The child names, or null if there are too many to list. */
   readonly names: readonly string[] | null;
 }
 
@@ -67,7 +67,7 @@ export class NodeReader {
     this.#requestsMax = requestsMax;
   }
 
-  /** Whether it may ask no more. */
+  /** Whether the request budget is used up. */
   get isSpent(): boolean {
     return this.requests >= this.#requestsMax;
   }
@@ -76,13 +76,19 @@ export class NodeReader {
     return Math.max(0, this.#requestsMax - this.requests);
   }
 
-  /** How many children a znode has ever had, or null if the server's `cversion` does not show it. */
+  /**
+   * Returns how many children were ever created under a znode, or null if this server's `cversion` does not reveal it.
+   */
   countCreatedChildren({ cversion, numChildren }: Stat): number | null {
-    // ZooKeeper counts creations, and reports twice that number minus the existing children (DataNode.copyStat).
+    // ZooKeeper counts creations, and reports `cversion` as twice that number minus the number of existing children
+    // (DataNode.copyStat).
     return this.nodes.getTraits?.().cversionCountsChildren === false ? null : (cversion + numChildren) >>> 1;
   }
 
-  /** A reader with its own budget and its own list of unreadable znodes. Its requests count for this reader too. */
+  /**
+   * Creates a reader with its own budget and its own list of unreadable znodes. Its requests also count against this
+   * reader's budget.
+   */
   fork(requestsMax: number): NodeReader {
     return new NodeReader(this.nodes, requestsMax, () => this.countRequest());
   }
@@ -93,7 +99,7 @@ export class NodeReader {
     this.#onRequest?.();
   }
 
-  /** Null where there is no such node, it may not be read, or the bound is reached. */
+  /** Returns a znode's stat and child names, or null if it is missing or unreadable, or the budget is spent. */
   async list(path: string, watch = false, listedMax = LISTED_MAX): Promise<Listed | null> {
     const stat = await this.#ask(path, () => this.nodes.stat(path));
     if (stat === null) return null;
@@ -103,7 +109,7 @@ export class NodeReader {
     return list && { stat, names: Array.from({ length: list.count }, (_, index) => list.at(index)) };
   }
 
-  /** Null as in `list`. */
+  /** Returns a znode's stat and value, or null if it is missing or unreadable, or the budget is spent. */
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null } | null> {
     return this.#ask(path, () => this.nodes.read(path));
   }
@@ -120,7 +126,7 @@ export class NodeReader {
     }
   }
 
-  /** It may not be read by this session. */
+  /** Records that the session has no permission to read `path`. */
   note(path: string): void {
     if (this.unreadable.includes(path)) return;
     this.unreadableTotal++;

@@ -1,7 +1,7 @@
 /**
- * Queries the servers of one ensemble about their clients, in the app and on the command line. A refused command is not
- * sent again until the refusal expires or the user reloads. No AdminServer is assumed on this machine, where any program
- * may use its default port.
+ * Queries the servers of one ensemble with four-letter and AdminServer commands. A refused command is not sent again
+ * until the refusal expires or the user refreshes. The AdminServer is never queried on the local machine, where any
+ * program may be using its default port.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -17,23 +17,23 @@ import type { OpenConnection } from '../connections/open-connection.ts';
 import type { AskServer } from '../ports.ts';
 import { parseAdmin } from './parse-admin.ts';
 
-/** Of Apache's AdminServer, unless its zoo.cfg says otherwise. */
+/** The default port of Apache's AdminServer. */
 const ADMIN_PORT = 8080;
 /** A server may have been restarted with another whitelist, so refusals are forgotten at this interval. */
 const REFUSAL_TTL_MS = 30_000;
-/** A missing AdminServer is remembered for longer, because a filtered port delays the round until it times out. */
+/** A missing AdminServer is remembered for longer, because a filtered port delays the query until it times out. */
 const NO_ADMIN_SERVER_TTL_MS = 600_000;
 
 export interface Asking {
   readonly clock: Clock;
   readonly servers: readonly ServerAddress[];
-  /** Four-letter words, by the way of the connection. */
+  /** Sends a four-letter command over the connection's route. */
   readonly ask: AskServer;
-  /** Commands of an AdminServer, whose address it gets. */
+  /** Sends a command to the AdminServer at the given address. */
   readonly askAdmin: AskServer;
-  /** The ensemble's configuration; empty where there is none, or it cannot be read. */
+  /** Returns the ensemble's dynamic configuration, or an empty string if it is missing or unreadable. */
   readonly config: () => Promise<string>;
-  /** What each server refused, by server; an AdminServer that is not there is the word `admin`. */
+  /** The commands that each server has refused. The entry `admin` means that its AdminServer is unavailable. */
   readonly refused: Map<string, Set<string>>;
 }
 
@@ -69,9 +69,8 @@ const nobody: AskServer = ({ host }) =>
   Promise.reject(new ConnectionLostError(`${host}: its AdminServer is not asked`, false));
 
 /**
- * Of an open connection; each question stands in its command log.
- *
- * @param askAdmin left out: AdminServers are not asked
+ * Creates the query context for an open connection. Every query appears in the connection's command log. AdminServers
+ * are queried only if the last argument is given.
  */
 export function askingOf(connection: OpenConnection, askServer: AskServer, clock: Clock, askAdmin = nobody): Asking {
   return {
@@ -91,7 +90,12 @@ export function refusedBy({ refused }: Asking, server: ServerAddress): Set<strin
   return words;
 }
 
-/** @returns null when the server refuses the word, cannot be reached, or serves nobody @throws CancelledError */
+/**
+ * Sends a four-letter command and remembers a refusal.
+ *
+ * @returns The reply, or null if the server refuses the command, is unreachable, or is not serving requests.
+ * @throws CancelledError if `signal` aborts.
+ */
 export async function askWord(
   asking: Asking,
   server: ServerAddress,
@@ -105,7 +109,12 @@ export async function askWord(
   return text === null || isRefused(text) || /not currently serving requests/.test(text) ? null : text;
 }
 
-/** The fields of an AdminServer's answer. @returns null where there is none @throws CancelledError */
+/**
+ * Sends an AdminServer command.
+ *
+ * @returns The fields of the reply, or null if the AdminServer is unavailable.
+ * @throws CancelledError if `signal` aborts.
+ */
 export async function askAdmin(
   asking: Asking,
   server: ServerAddress,

@@ -1,8 +1,8 @@
-/** Session ids in decimal digits, as JSON has them. */
+/** Parses session ids in the decimal form that the AdminServer's JSON uses. */
 
 export const ANY_ID = /^-?\d{1,19}$/;
 
-/** @returns null for what is no 64-bit number */
+/** @returns Null if the value is not a 64-bit integer. */
 export function parseDecimalId(value: unknown): bigint | null {
   if (typeof value === 'number' && Number.isSafeInteger(value)) return BigInt(value);
   return typeof value === 'string' && ANY_ID.test(value) ? BigInt.asIntN(64, BigInt(value)) : null;

@@ -1,6 +1,6 @@
 /**
- * Reads the JSON of Apache's AdminServer (Commands, of releases from 3.5 on): `connections`, `dump`, `watches`,
- * `watches_by_path`, `configuration`. Session ids are numbers there that no double holds.
+ * Parses the JSON replies of Apache's AdminServer (Commands, 3.5 and later) to `connections`, `dump`, `watches`,
+ * `watches_by_path` and `configuration`. Session ids appear there as numbers that are too large for a double.
  */
 
 import { ANY_ID, parseDecimalId } from './decimal-id.ts';
@@ -9,9 +9,9 @@ import { clientAddress, type ClientConnection } from './parse-cons.ts';
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * An answer's fields, its large numbers as text.
+ * Parses a reply into its fields, keeping large integers as strings.
  *
- * @returns null when it is no answer of a command, or says what went wrong instead
+ * @returns Null if the text is not a command's reply, or reports an error.
  */
 export function parseAdmin(text: string): Fields | null {
   let value: unknown;
@@ -33,7 +33,7 @@ const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const count = (value: unknown): number | null => (typeof value === 'number' && value >= 0 ? value : null);
 
-/** Those of `connections`, on both ports. */
+/** Parses the reply to `connections`, for both the plaintext and the secure port. */
 export function connectionsOf(fields: Fields): ClientConnection[] {
   return ['connections', 'secure_connections'].flatMap((name) => {
     const all = fields[name];
@@ -61,15 +61,18 @@ function connectionOf(entry: Fields): ClientConnection[] {
   ];
 }
 
-/** Who owns which ephemeral nodes, of `dump`. Its deadlines are by a clock of the server's own, and are left. */
+/**
+ * Parses each session's ephemeral znodes from the reply to `dump`. Its expiry times are ignored, because they use the
+ * server's internal clock.
+ */
 export const ephemeralsOf = (fields: Fields): Map<bigint, string[]> =>
   pathsBySession(fields['session_id_to_ephemeral_paths']);
 
-/** Of `watches`. */
+/** Parses the reply to `watches`. */
 export const watchesBySessionOf = (fields: Fields): Map<bigint, string[]> =>
   pathsBySession(fields['session_id_to_watched_paths']);
 
-/** Of `watches_by_path`. */
+/** Parses the reply to `watches_by_path`. */
 export function watchesByPathOf(fields: Fields): Map<string, bigint[]> {
   const all = fields['path_to_session_ids'];
   return new Map(
@@ -91,5 +94,7 @@ function pathsBySession(value: unknown): Map<bigint, string[]> {
   );
 }
 
-/** Which server it is, of `configuration`: several may stand on one machine. */
+/**
+ * Returns the client port from the reply to `configuration`. It identifies the server if several run on one machine.
+ */
 export const clientPortOf = (fields: Fields): number | null => count(fields['client_port']);

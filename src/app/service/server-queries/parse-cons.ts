@@ -9,13 +9,13 @@ import { parseId } from '../../../core/model/zxid.ts';
 
 /** One connection of a client to one server. */
 export interface ClientConnection {
-  /** As in `10.0.5.17:40112`, IPv6 in brackets. */
+  /** The client's address, such as `10.0.5.17:40112`. An IPv6 address is in brackets. */
   readonly address: string;
-  /** Null for one without a session. */
+  /** The session id, or null if the connection has no session. */
   readonly session: bigint | null;
-  /** Such as `GETD`; the server's own words. */
+  /** The server's abbreviation for the last operation, such as `GETD`. */
   readonly lastOperation: string | null;
-  /** When the connection was made, by the server's wall clock, ms. */
+  /** When the connection was established, in milliseconds by the server's wall clock. */
   readonly sinceMs: number | null;
   readonly timeoutMs: number | null;
   readonly received: number | null;
@@ -45,7 +45,10 @@ export function hasUnreadableConsLine(text: string): boolean {
   return text.split('\n').some((line) => !LINE.test(line) && !IGNORED_LINE.test(line));
 }
 
-/** Java writes an IPv6 address with brackets since its release 14, and without before. */
+/**
+ * Formats a client's address consistently. Java prints IPv6 addresses with brackets since version 14, and without them
+ * before.
+ */
 export const clientAddress = (host: string, port: number): string =>
   formatServer({ host: host.replace(/^\[(.*)\]$/, '$1').replace(/^0(:0){6}:1$/, '::1'), port });
 
@@ -62,7 +65,7 @@ function figuresOf(inner: string): Omit<ClientConnection, 'address'> {
   };
   const session = parseId(values.get('sid') ?? '');
   return {
-    // Keeper prints -1 until the handshake has ended.
+    // Keeper prints -1 until the handshake has completed.
     session: session === 0n || session === -1n ? null : session,
     lastOperation: values.get('lop') ?? null,
     sinceMs: count('est'),

@@ -1,4 +1,4 @@
-/** The app itself: what it is, its settings, its notices. */
+/** Provides information about the app, its settings and its notices. */
 
 import * as v from 'valibot';
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
@@ -13,7 +13,7 @@ const SETTINGS_VERSION = 1;
 
 const StoredSettings = v.object({ settings: v.fallback(v.partial(Settings), {}) });
 
-/** What is undefined stays as it is. */
+/** A partial update of the settings. Fields that are undefined keep their current value. */
 export type SettingsChange = Params<'settings.set'>;
 
 export interface SettingsService {
@@ -22,7 +22,7 @@ export interface SettingsService {
   readonly changed: Event<Settings>;
 }
 
-/** The settings; what is missing, or no longer valid, has its default value. */
+/** Creates the settings service. A stored setting that is missing or no longer valid gets its default value. */
 export function createSettings(store: Store, notices: Notices, tell: Tell): SettingsService {
   const document = openDocument(store, notices, {
     title: 'settings',
@@ -51,13 +51,13 @@ function given(change: SettingsChange): Partial<Settings> {
   return Object.fromEntries(Object.entries(change).filter(([, value]) => value !== undefined));
 }
 
-/** What views open at their start. */
+/** The saved connection or export file that the UI opens at startup. */
 export interface StartChoice {
   readonly profileId: string | null;
   readonly file: string | null;
 }
 
-/** The handlers of `app.*` and `settings.*`. */
+/** Creates the handlers for the `app.*` and `settings.*` calls. */
 export function appHandlers(
   facts: AppFacts,
   start: () => StartChoice | Promise<StartChoice>,

@@ -1,6 +1,6 @@
 /**
- * A document with a version, on a Store. What cannot be read (damaged, or written by a newer release) is moved
- * aside before anything is saved over it, and told.
+ * Keeps a versioned JSON document in a Store. If the document is damaged or was written by a newer release, it is moved
+ * aside before anything can overwrite it, and the user is notified.
  */
 
 import * as v from 'valibot';
@@ -11,26 +11,30 @@ import type { Store, Stored } from '../ports.ts';
 import type { Notices } from './notices.ts';
 
 export interface DocumentSpec<T> {
-  /** For people: "connections", "settings". */
+  /** The name used in messages to the user, such as "connections" or "settings". */
   readonly title: string;
-  /** Written as `schema`; a higher one is not understood. */
+  /** The format version, saved in the field `schema`. A document with a higher version is not loaded. */
   readonly version: number;
   readonly schema: Schema<T>;
   readonly empty: T;
 }
 
 export interface StoredDocument<T> {
-  /** What is there; read once, then kept. @throws UsageError StoreFailed when the store cannot be reached */
+  /**
+   * Returns the document, which is loaded once and then cached.
+   *
+   * @throws UsageError StoreFailed if the store cannot be read.
+   */
   get(): Promise<T>;
   /**
-   * Changes it and saves it; changes come one after the other.
+   * Applies a change and saves the document. Updates run one at a time.
    *
-   * @throws UsageError StoreFailed when it cannot be saved: the document is then as before
+   * @throws UsageError StoreFailed if saving fails. The document is then unchanged.
    */
   update(change: (now: T) => T): Promise<T>;
 }
 
-/** Opens a document; nothing is read before it is asked for. */
+/** Opens a document. It is loaded lazily, on first use. */
 export function openDocument<T>(store: Store, notices: Notices, spec: DocumentSpec<T>): StoredDocument<T> {
   let loaded: Promise<T> | null = null;
   let turn: Promise<unknown> = Promise.resolve();
@@ -40,7 +44,7 @@ export function openDocument<T>(store: Store, notices: Notices, spec: DocumentSp
     try {
       return await read(store, notices, spec);
     } catch (error) {
-      // Tried again by the next call. Until it can be read nothing is saved, so that nothing is lost.
+      // The next call retries the load. Nothing is saved until a load succeeds, so existing data cannot be overwritten.
       loaded = null;
       throw new UsageError('StoreFailed', `the ${title} could not be read: ${errorMessage(error)}`);
     }
@@ -66,7 +70,11 @@ export function openDocument<T>(store: Store, notices: Notices, spec: DocumentSp
   };
 }
 
-/** Reads a document without moving a damaged one aside, which only the app may do. @throws UsageError StoreFailed */
+/**
+ * Reads a document but leaves a damaged file in place, because only the running app may move it aside.
+ *
+ * @throws UsageError StoreFailed if the document is damaged or too new.
+ */
 export async function readDocument<T>(store: Pick<Store, 'load' | 'name'>, spec: DocumentSpec<T>): Promise<T> {
   const parsed = parseDocument(await store.load(), spec);
   if (parsed.ok) return parsed.value;

@@ -1,4 +1,7 @@
-/** What people should know that belongs to no call. The newest hundred are kept for views that come later. */
+/**
+ * Collects notices for the user that do not belong to any call. The latest 100 are retained for renderers that connect
+ * later.
+ */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
@@ -10,12 +13,12 @@ import { newId } from '../util/ids.ts';
 const NOTICES_MAX = 100;
 
 export interface Notices {
-  /** @param message whole sentences, in English */
+  /** @param message One or more complete English sentences. */
   add(level: Notice['level'], code: string, message: string): void;
   list(): Notice[];
 }
 
-/** The notices of this run. */
+/** Creates the notice service. Notices are held in memory only. */
 export function createNotices(clock: Clock, random: Random, logger: Logger, tell: Tell): Notices {
   let notices: Notice[] = [];
   return {

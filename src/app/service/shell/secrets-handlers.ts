@@ -1,4 +1,4 @@
-/** What a view asks and decides about where passwords are kept. */
+/** Handles the calls with which the UI reads and changes where passwords are stored. */
 
 import type { SecretsState } from '../../contract/secrets.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -14,7 +14,10 @@ const IN_MEMORY: SecretsState = {
   keychainProblem: 'not looked for',
 };
 
-/** The handlers of `secrets.*`; tells every view of changes and questions. */
+/**
+ * Creates the handlers for the `secrets.*` calls, and emits `secrets.changed` when the state changes or a passphrase is
+ * needed.
+ */
 export function secretHandlers(
   { keeping }: SecretStore,
   tell: Tell,

@@ -1,7 +1,7 @@
 /**
- * Between a host's window and the page in it. In: what reached the host, and its question whether it may close. Out: the
- * page's answers. Must hold: a page that does not answer never keeps the window open, and nothing that arrived is lost
- * or given twice.
+ * Connects a host's window with the renderer inside it. It forwards open requests (URLs and files), menu commands and
+ * close requests. An unresponsive renderer never keeps the window open, and each open request is delivered exactly
+ * once.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -9,27 +9,33 @@ import type { Arrival, PageMenu } from '../../contract/window.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { HostWindow } from '../ports.ts';
 
-/** `silent`: the page does not answer: it crashed, hangs, or has not begun. */
+/**
+ * The renderer's response to a request to close the window. `silent` means that there was no response, because the
+ * renderer has crashed, hangs or has not started.
+ */
 export type Leave = 'leave' | 'stay' | 'silent';
 
 export interface WindowDesk {
-  /** Edits that were not saved when the page last told. */
+  /** The number of unsaved edits that the renderer last reported. */
   readonly unsaved: number;
-  /** Hands it to the page, or keeps it until there is one. */
+  /** Queues a URL or file from the operating system until the renderer fetches it. */
   arrive(arrival: Arrival): void;
-  /** Asks the page, which may ask the person. A second call asks anew, and the first has the same answer. */
+  /**
+   * Asks the renderer whether the window may close. The renderer may ask the user. A second call repeats the request,
+   * and both calls get the same result.
+   */
   mayClose(): Promise<Leave>;
-  /** Tells the page's menus whenever they change. One listener: the window. */
+  /** Sets the one listener that is called whenever the renderer's menus change. */
   onMenus(listener: (menus: readonly PageMenu[]) => void): void;
-  /** Does what was chosen in one of them. */
+  /** Tells the renderer to run the command that the user selected in a native menu. */
   choose(command: string): void;
   /** Sets the one listener for the page's requests to bring the window to the front. */
   onActivate(listener: () => void): void;
-  /** The page has gone with what was typed into it. */
+  /** Records that the renderer is gone, together with its unsaved edits. */
   pageLost(): void;
 }
 
-/** So long a busy page may take to say that it is there, ms. */
+/** How long a busy renderer may take to acknowledge a close request. */
 const ANSWER_MS = 3_000;
 const KEPT_MAX = 100;
 
@@ -38,7 +44,7 @@ type WindowHandlers = HandlersOf<
   'window.activate' | 'window.arrivals' | 'window.leave' | 'window.unsaved' | 'window.menus' | HostCall
 >;
 
-/** @param host what the window's system can do; left out where there is no window */
+/** @param host The native functions of the window. Omitted if the host has no window. */
 export function createWindowDesk(
   clock: Clock,
   tell: Tell,
@@ -105,7 +111,7 @@ export function createWindowDesk(
   };
 }
 
-/** Forwards calls to the window's system. A browser has none, and gets empty results. */
+/** Forwards calls to the native window. In a browser there is no such window, and the calls return empty results. */
 function createHostHandlers(host: HostWindow | undefined): HandlersOf<HostCall> {
   return {
     'window.showLogs': () => {

@@ -1,4 +1,4 @@
-/** An export as a source. Its root is `/`, as with a chroot; nothing in it changes. */
+/** Presents an export file as a read-only source of znodes. The exported root appears as `/`, as with a chroot. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { encodeUtf8 } from '../../../core/base/text.ts';
@@ -13,17 +13,17 @@ import type { NodeRecord } from '../../../core/transfer/record.ts';
 import { plainData } from '../util/plain-bytes.ts';
 import type { Source } from './source.ts';
 
-/** Nobody knows who will ask: what an ACL allows is for the ensemble that it goes to. */
+/** All permissions are unknown, because a file has no session to which its ACLs could be applied. */
 export const NO_RIGHTS = { read: null, write: null, create: null, delete: null, admin: null };
 
 export interface FileName {
-  /** Absolute. */
+  /** The absolute path of the file. */
   readonly file: string;
-  /** As in ExportInput. */
+  /** Whether to accept a file that was edited after the export. See ExportInput. */
   readonly edited: boolean;
 }
 
-/** @param read when the nodes were as they are here, and what they were read from */
+/** @param read The origin, zxid and time of the export, which every result reports. */
 export function fileSource(name: FileName, indexed: IndexedFile, read: ReadInfo): Source {
   const find = (path: string): IndexedNode => {
     const node = indexed.find(relativePath('/', path));
@@ -47,7 +47,7 @@ export function fileSource(name: FileName, indexed: IndexedFile, read: ReadInfo)
         paths.map((path) => {
           const node = indexed.find(relativePath('/', path));
           if (node === null) return { stat: null, locked: null, error: 'NoNode' };
-          // What the file leaves out cannot be opened in the tree.
+          // Count only the children that are in the file, because the others cannot be opened in the tree.
           return { stat: { ...node.stat, numChildren: node.childCount }, locked: false, error: null };
         }),
       ),
@@ -69,7 +69,7 @@ export function fileSource(name: FileName, indexed: IndexedFile, read: ReadInfo)
   };
 }
 
-/** Names as a server sends them (contract/nodes.ts): their number, then the length and the UTF-8 of each. */
+/** Encodes child names as a server sends them: the count, followed by the length and UTF-8 bytes of each name. */
 export function namesVector(names: readonly string[]): Uint8Array<ArrayBuffer> {
   const encoded = names.map((name) => encodeUtf8(name));
   const out = new Uint8Array(encoded.reduce((length, name) => length + 4 + name.length, 4));

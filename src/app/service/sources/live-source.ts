@@ -1,4 +1,4 @@
-/** A live ensemble as a source: the session of an open connection. */
+/** Presents a live ensemble as a source of znodes, using the session of an open connection. */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import { readAcl } from '../acl/acl-service.ts';
@@ -22,7 +22,8 @@ export function liveSource(parts: LiveParts, connection: OpenConnection): Source
     rows: (paths, signal) => readRowStats(connection, () => identitiesOf(parts, connection), paths, nowMs(), signal),
     async read(path, watch, signal, newest) {
       const value = await (newest === true ? readNewest : readNode)(connection, path, watch, signal);
-      // A watched znode is open in a tab, which offers to recreate it after a deletion.
+      // A watched znode is open in a tab. Remember its ACL, because the tab offers to recreate the znode if it is
+      // deleted.
       if (watch) refreshRememberedAcl(connection, path, value.stat);
       return value;
     },

@@ -1,6 +1,6 @@
 /**
- * Exports and data directories that are open. In: names of files. Out: their nodes as sources, and their states beside those of connections.
- * Must hold: a file is gone through once, also where two views open it at the same time.
+ * Tracks the open export files and data directories. Each is presented as a source of znodes, with a state like that of
+ * a connection. A file is opened only once, even if two renderers request it at the same time.
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
@@ -19,7 +19,7 @@ import { fileSource, type FileName } from './file-source.ts';
 import type { Source } from './source.ts';
 import type { HistoricalTree, PointInTime, SourceProvider } from './source-provider.ts';
 
-/** Each is held in memory, without its data. */
+/** The number of open files is limited because the index of each (without znode data) is held in memory. */
 export const FILES_MAX = 16;
 const PROGRESS_INTERVAL_MS = 200;
 
@@ -66,7 +66,13 @@ export class OpenedFiles {
     return [...this.#open.values()].map(({ state }) => state);
   }
 
-  /** @param edited as in ExportInput @throws UsageError BadFileName, FileFailed, BadExport with the line, TooManyNodes, TooManyConnections; CancelledError */
+  /**
+   * Opens an export file or a data directory.
+   *
+   * @param edited Whether to accept a file that was edited after the export.
+   * @throws UsageError BadFileName, FileFailed, BadExport (with the line number), TooManyNodes or TooManyConnections.
+   * @throws CancelledError if the signal is aborted.
+   */
   async open(file: string, edited: boolean, signal: CancelSignal): Promise<ConnectionState> {
     const { files, tools } = this.#ports.transfer;
     if (!files.isAbsolute(file))
@@ -100,7 +106,7 @@ export class OpenedFiles {
     }
   }
 
-  /** @returns whether there was such a file */
+  /** @returns Whether a file with this id was open. */
   close(connectionId: string): boolean {
     this.#open.get(connectionId)?.close?.();
     if (!this.#open.delete(connectionId)) return false;
@@ -123,7 +129,7 @@ export class OpenedFiles {
     return await this.#provider.readTreeAt(file, at, signal);
   }
 
-  /** One of another size is another file by now, and is read anew. */
+  /** Finds an open export by name and size. A different size means that the file has changed and must be read again. */
   #present(file: string, bytes: number): OpenedFile | undefined {
     return [...this.#open.values()].find(({ state: { source } }) => source?.file === file && source.bytes === bytes);
   }
@@ -152,14 +158,14 @@ export class OpenedFiles {
   }
 }
 
-/** As a connection that stands, can only be read, and has no session. */
+/** Presents a file as a connection that is connected and read-only and has no session. */
 function stateOf(connectionId: string, source: StillSource, chroot: string, nowMs: number): ConnectionState {
   const { file, zxid } = source;
   return {
     connectionId,
     source,
     chroot,
-    // What is kept of its tabs and its tree goes by this.
+    // The UI stores the file's tabs and tree state under this id.
     profileId: `file:${file}`,
     name: file.split(/[\\/]/).findLast((name) => name !== 'version-2' && name !== 'data') || file,
     colour: 'grey',

@@ -1,7 +1,7 @@
 /**
- * A source: anything with nodes in it, listed and read in the same way, and walked by jobs as `side` says. Whoever shows
- * nodes asks a source and not a session, so that a file can stand in its place. Must hold: a path that is not there is
- * KeeperError NoNode whatever the source is; nothing asks for all nodes at once.
+ * Defines a source of znodes: a live ensemble, an export file or a data directory. The UI reads through this interface
+ * instead of a session, so that all of them work alike. Every source reports a missing path as KeeperError NoNode, and
+ * no method loads all znodes in one call.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -11,30 +11,39 @@ import type { TransferSide } from '../../contract/jobs.ts';
 import type { ServerTraits } from '../../../core/model/capabilities.ts';
 
 export interface ListWish {
-  /** More children than this are counted and not listed; null: all are listed. */
+  /** If a znode has more children than this, they are counted but not listed. Null always lists them. */
   readonly wideAbove: number | null;
-  /** To be told when they change, where the source can. */
+  /** Whether to notify the UI when the children change, if the source supports that. */
   readonly watch: boolean;
 }
 
 export interface Source {
-  /** True where ephemeral nodes were left out: that one is missing says nothing then. */
+  /** True if the source omits ephemeral znodes, so that a missing one may still have existed. */
   readonly lacksEphemerals?: boolean;
-  /** The traits of the connected server. Absent for a file. */
+  /** Returns the traits of the connected server. Absent for a file. */
   readonly getTraits?: () => ServerTraits;
-  /** @throws KeeperError NoNode, NoAuth; what the source throws */
+  /**
+   * Lists the children of a znode.
+   *
+   * @throws KeeperError NoNode or NoAuth, or an error specific to the source.
+   */
   children(path: string, wish: ListWish, signal: CancelSignal): Promise<Children>;
-  /** One answer for each path, in the same order; a node that cannot be read says why and spoils no other. */
+  /**
+   * Returns one result for each path, in the same order. A znode that cannot be read has an error in its result and
+   * does not affect the others.
+   */
   rows(paths: readonly string[], signal: CancelSignal): Promise<RowStat[]>;
   /**
-   * @param watch to be told when it changes, where the source can
-   * @param newest as new as the source can tell; a file stands still
+   * Reads the data and stat of a znode.
+   *
+   * @param watch Whether to notify the UI when the znode changes, if the source supports that.
+   * @param newest Whether to sync with the leader first. This has no effect on a file.
    */
   read(path: string, watch: boolean, signal: CancelSignal, newest?: boolean): Promise<NodeValue>;
-  /** Null when there is no such node. */
+  /** Returns the stat of a znode, or null if it does not exist. */
   stat(path: string, signal: CancelSignal): Promise<Pick<NodeValue, 'stat' | 'read'> | null>;
-  /** @throws UsageError NotInFile where it does not have the node's ACL */
+  /** @throws UsageError NotInFile if the source is a file that does not contain the znode's ACL. */
   acl(path: string, signal: CancelSignal): Promise<Result<'acl.read'>>;
-  /** The subtree at a path as jobs take it. */
+  /** Describes the subtree at a path as the source or target of a job. */
   side(path: string): TransferSide;
 }

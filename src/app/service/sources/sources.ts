@@ -1,4 +1,4 @@
-/** All that is open and has nodes in it, by the id that views know it by; and the handlers of everything that reads them. */
+/** Looks up open connections and files by the id that the UI uses, and handles all calls that read znodes from them. */
 
 import type { TransferSide, TransferWork } from '../../contract/jobs.ts';
 import type { IdentityParts } from '../acl/identities.ts';
@@ -26,21 +26,21 @@ export class Sources {
     this.files = new OpenedFiles(parts.ports, parts.tell);
   }
 
-  /** @throws UsageError UnknownConnection */
+  /** @throws UsageError UnknownConnection if no connection or file with this id is open. */
   get(connectionId: string): Source {
     return this.files.find(connectionId)?.source ?? liveSource(this.#parts, this.#parts.connections.get(connectionId));
   }
 
-  /** Whether it can only be read; null where nothing of that id is open. */
+  /** Returns whether a source is read-only, or null if no source with this id is open. */
   guard(connectionId: string): { readonly readOnly: boolean } | null {
     return this.files.find(connectionId)?.state ?? this.#parts.connections.find(connectionId) ?? null;
   }
 
   /**
-   * A work whose sides are what their sources are: a job on an opened file is a job on that file, and goes on when the
-   * file is closed here.
+   * Replaces each side of a job that refers to an open file with the file itself, so that the job continues after the
+   * file is closed in the UI.
    *
-   * @throws UsageError UnknownConnection
+   * @throws UsageError UnknownConnection if a side is not open.
    */
   workOn<W extends TransferWork>(work: W): W {
     const side = (each: TransferSide): TransferSide =>

@@ -1,6 +1,6 @@
 /**
- * Listing a node: one getChildren2, however many children it has. Where the caller would be asked about a wide node,
- * the number of children comes from the row's stat if that is fresh, else from one exists before.
+ * Lists the children of a znode with a single getChildren2. If the caller sets a limit on the number of children, the
+ * count is checked first, from a recently cached stat or with one `exists`.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -12,13 +12,13 @@ import { readInfoOf } from '../connections/read-info.ts';
 import type { ListWish } from '../sources/source.ts';
 import { plainBytes } from '../util/plain-bytes.ts';
 
-/** A count older than this is asked for again before a listing relies on it. */
+/** A cached child count that is older than this is read again before a listing relies on it. */
 const COUNT_FRESH_MS = 30_000;
 
 /**
- * The children of a node, or that there are too many to list unasked.
+ * Returns the children of a znode, or only their count if there are more than `wideAbove`.
  *
- * @throws KeeperError NoNode, NoAuth; what the client throws
+ * @throws KeeperError NoNode or NoAuth, or any other client error.
  */
 export async function listChildren(
   connection: OpenConnection,

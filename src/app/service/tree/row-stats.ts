@@ -1,10 +1,10 @@
 /**
- * Stats of the rows on screen, and whether each is locked. In: paths. Out: one answer for each, in the same order;
- * a row that cannot be read says why and spoils no other.
+ * Reads the stats of the visible tree rows, and whether each row is locked (unreadable by this session). A row that
+ * cannot be read reports its own error and does not affect the others.
  *
- * A row costs an exists and, the first time its ACL is seen, a getACL beside it: exists needs no permission before
- * 3.8.4 and would call every node readable, while getACL needs READ or ADMIN. What was found holds until
- * the node's aversion changes.
+ * Each row takes one `exists`, plus one `getACL` the first time. `exists` alone is not enough, because before 3.8.4 it
+ * needs no permission and succeeds for every znode, while `getACL` needs READ or ADMIN. The lock state is cached until
+ * the znode's aversion changes.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -20,14 +20,14 @@ import { mapPooled } from '../../../core/tasks/pool.ts';
 
 type Row = InferOutput<typeof RowStat>;
 
-/** Rows under way at once; each has at most two requests in flight. */
+/** Each row has at most two requests in flight. */
 const ROWS_AT_ONCE_MAX = 48;
 
 /**
- * Stats of rows, pipelined.
+ * Reads the stat and lock state of each path with pipelined requests, and returns them in the same order.
  *
- * @param nowMs monotonic
- * @throws CancelledError, ConnectionLostError and other weather: that concerns every row
+ * @param nowMs The current monotonic time.
+ * @throws CancelledError, or a transient error such as ConnectionLostError, because those affect every row.
  */
 export async function readRowStats(
   connection: OpenConnection,
@@ -38,7 +38,7 @@ export async function readRowStats(
 ): Promise<Row[]> {
   return mapPooled(paths, ROWS_AT_ONCE_MAX, signal, async (path) => {
     const known = connection.notes.locks.get(path);
-    // Both requests leave together: a row is a single round trip.
+    // Send both requests together, so that a row takes a single round trip.
     const [stat, lock] = await Promise.all([
       readStat(connection, path, signal),
       known === undefined ? readLock(connection, identities, path, signal) : undefined,
@@ -53,7 +53,7 @@ export async function readRowStats(
   });
 }
 
-/** @returns the stat, or the name of the server's answer why there is none */
+/** @returns The stat, or the name of the server error. */
 async function readStat(connection: OpenConnection, path: string, signal: CancelSignal): Promise<Stat | string> {
   try {
     const { stat } = await connection.client.exists(path, { signal });

@@ -1,8 +1,8 @@
-/** Ids that nobody guesses and nobody chose: profiles, connections, previews. */
+/** Generates unguessable ids for profiles, connections and previews. */
 
 import type { Random } from '../../../core/base/random.ts';
 
-/** 16 lower-case hex digits. */
+/** Returns a random id of 16 lowercase hexadecimal digits. */
 export function newId(random: Random): string {
   const word = (): string => random.uint32().toString(16).padStart(8, '0');
   return word() + word();

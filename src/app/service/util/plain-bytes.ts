@@ -1,11 +1,13 @@
-/** Bytes for the contract, whose schema rules out shared memory. */
+/** Casts byte arrays to the type that the contract requires, which excludes shared memory. */
 
-/** The same bytes. Nothing here ever makes a SharedArrayBuffer: this only says so to the compiler. */
+/**
+ * Narrows the type of a byte array without copying it. This is safe because the app never creates a SharedArrayBuffer.
+ */
 export function plainBytes(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return bytes as Uint8Array<ArrayBuffer>;
 }
 
-/** The same for data, where null is not empty. */
+/** Like `asContractBytes`, but for znode data, where null is distinct from an empty array. */
 export function plainData(data: Uint8Array | null): Uint8Array<ArrayBuffer> | null {
   return data === null ? null : plainBytes(data);
 }

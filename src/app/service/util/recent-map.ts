@@ -1,4 +1,4 @@
-/** A map that keeps the entries last used, up to a number. */
+/** A map with a size limit that evicts the least recently used entry. */
 
 export class RecentMap<K, V> {
   readonly #entriesMax: number;

@@ -1,4 +1,4 @@
-/** The newest entries of an endless list, each with a number that counts up from 1 without gaps. */
+/** Retains the newest entries of an unbounded sequence. Entries are numbered consecutively, starting at 1. */
 
 import { invariant } from '../../../core/base/invariant.ts';
 
@@ -7,36 +7,36 @@ export class Ring<T extends { readonly seq: number }> {
   #entries: T[] = [];
   #nextSeq = 1;
 
-  /** @param entriesMax how many are kept; the oldest make room */
+  /** @param maxEntries The number of entries to retain. Older entries are dropped. */
   constructor(entriesMax: number) {
     invariant(entriesMax > 0, `a ring of ${entriesMax} entries`);
     this.#entriesMax = entriesMax;
   }
 
-  /** Adds an entry made for the number it gets. */
+  /** Appends the entry that `make` creates for the next sequence number. */
   push(make: (seq: number) => T): T {
     const entry = make(this.#nextSeq);
     invariant(entry.seq === this.#nextSeq, `entry ${entry.seq} in the place of ${this.#nextSeq}`);
     this.#nextSeq++;
     this.#entries.push(entry);
-    // Cut in large steps: a shift for each entry would move the whole array every time.
+    // Trim in large steps, because shifting on every push would move the whole array each time.
     if (this.#entries.length >= this.#entriesMax * 2) this.#entries = this.#entries.slice(-this.#entriesMax);
     return entry;
   }
 
-  /** Puts a fuller version in the place of an entry; one that has been dropped meanwhile is ignored. */
+  /** Replaces the entry that has the same sequence number. Does nothing if that entry has been dropped. */
   replace(entry: T): void {
     const at = this.#indexAfter(entry.seq - 1);
     if (this.#entries[at]?.seq === entry.seq) this.#entries[at] = entry;
   }
 
-  /** The entries with a higher number, oldest first. */
+  /** Returns the entries with a sequence number greater than `seq`, oldest first. */
   after(seq: number): T[] {
     const oldestAt = Math.max(0, this.#entries.length - this.#entriesMax);
     return this.#entries.slice(Math.max(oldestAt, this.#indexAfter(seq)));
   }
 
-  /** The number of the newest entry; 0 before the first. */
+  /** The sequence number of the newest entry, or 0 if there is none. */
   get lastSeq(): number {
     return this.#nextSeq - 1;
   }

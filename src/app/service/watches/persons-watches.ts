@@ -1,6 +1,6 @@
 /**
- * The watches that a person set on one connection. The client says which of them an event belongs to, by calling
- * its watcher; the feed asks for that right after.
+ * Tracks the watches that the user has set on one connection. The client reveals which watch an event belongs to by
+ * calling that watch's watcher, and the feed looks this up immediately afterwards.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -10,12 +10,12 @@ import type { WatchInfo } from '../../contract/watches.ts';
 import { EventType } from '../../../core/model/watch.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 
-/** Longer values are not put into the feed. */
+/** Longer values are not shown in the feed. */
 export const FEED_VALUE_BYTES_MAX = 4_096;
 const CHANGED_INTERVAL_MS = 250;
-/** Reads for the feed that may be under way at once; beyond that an event goes without its value. */
+/** The limit on concurrent reads for the feed. Above it, events are shown without their values. */
 const READS_MAX = 8;
-/** Watches that had their one event and are listed still, the newest ones. */
+/** The number of fired one-shot watches that remain listed. The oldest are dropped first. */
 const FIRED_MAX = 100;
 
 export interface PersonsWatch {
@@ -28,7 +28,7 @@ export interface PersonsWatch {
   events: number;
   ended: 'expired' | 'fired' | null;
   endedAtMs: number | null;
-  /** See WatchInfo. */
+  /** Whether the session may not read the znode, in which case the watch may receive no events. */
   unread: boolean;
 }
 
@@ -40,17 +40,17 @@ export interface NodeValueRead {
 export class PersonsWatches {
   readonly #connectionId: string;
   readonly #watches = new Map<string, PersonsWatch>();
-  /** How many persistent and recursive watches stand at a path. */
+  /** The number of persistent and recursive watches at each path. */
   readonly #durable = new Map<string, number>();
   readonly #owners = new WeakMap<WatchedEvent, PersonsWatch>();
   readonly #throttle: Throttle;
   readonly #clock: Clock;
   readonly #onUncovered: (path: string) => void;
   #reads = 0;
-  /** How many the server has been asked for and has not answered. */
+  /** The number of watch requests that are still waiting for the server's reply. */
   asked = 0;
 
-  /** @param onUncovered called when the client has removed a persistent or recursive watch */
+  /** @param onUncovered Called when the client has removed a persistent or recursive watch. */
   constructor(
     connectionId: string,
     clock: Clock,
@@ -63,7 +63,7 @@ export class PersonsWatches {
     this.#throttle = createThrottle(clock, CHANGED_INTERVAL_MS, () => onChange(this.list()));
   }
 
-  /** A watch that is not set on the server yet; `admit` lists it, once it is. */
+  /** Creates a watch that is not set on the server yet. Call `add` once it is set. */
   prepare(watchId: string, path: string, kind: WatchInfo['kind']): PersonsWatch {
     const watch: PersonsWatch = {
       watchId,
@@ -80,17 +80,20 @@ export class PersonsWatches {
     return watch;
   }
 
-  /** Whether a persistent or recursive watch stands at exactly this path, or is being set. */
+  /** Whether a persistent or recursive watch is set, or is being set, at exactly this path. */
   covers(path: string): boolean {
     return this.#durable.has(path);
   }
 
-  /** Says that a persistent or recursive watch is being set: reads sent from now on come behind it. */
+  /**
+   * Marks the path as covered before a persistent or recursive watch is sent, because the server handles later reads
+   * after it.
+   */
   begin(watch: PersonsWatch): void {
     if (!watch.oneShot) this.#durable.set(watch.path, (this.#durable.get(watch.path) ?? 0) + 1);
   }
 
-  /** Takes back what `begin` said: it could not be set, or went. */
+  /** Reverts `beginCoverage` after the watch could not be set or was removed. */
   end(watch: PersonsWatch): void {
     const count = this.#durable.get(watch.path);
     if (watch.oneShot || count === undefined) return;
@@ -98,7 +101,7 @@ export class PersonsWatches {
     else this.#durable.delete(watch.path);
   }
 
-  /** The kinds of the watches that stand at exactly this path. */
+  /** Returns the kinds of the active watches at exactly this path. */
   kindsAt(path: string): Set<WatchInfo['kind']> {
     return new Set(
       [...this.#watches.values()]
@@ -107,7 +110,7 @@ export class PersonsWatches {
     );
   }
 
-  /** Lists a watch that is set, in the place of one like it that had fired. */
+  /** Adds a watch that is now set on the server. It replaces a fired watch with the same path and kind. */
   admit(watch: PersonsWatch): void {
     for (const { watchId, path, kind } of this.#fired())
       if (path === watch.path && kind === watch.kind) this.#watches.delete(watchId);
@@ -124,21 +127,21 @@ export class PersonsWatches {
     if (this.#watches.delete(watchId)) this.#throttle.request();
   }
 
-  /** The session is over, and with it every watch: they stay in the list as ended. */
+  /** Marks all watches as ended after the session has ended. They remain in the list. */
   endAll(): void {
     for (const watch of this.#watches.values()) watch.ended ??= 'expired';
     this.#durable.clear();
     if (this.#watches.size > 0) this.#throttle.request();
   }
 
-  /** Takes those that ended with their session out of the list, to be set again. */
+  /** Removes and returns the watches that ended with their session, so that they can be set again. */
   takeEnded(): PersonsWatch[] {
     const ended = [...this.#watches.values()].filter((watch) => watch.ended === 'expired');
     for (const { watchId } of ended) this.#watches.delete(watchId);
     return ended;
   }
 
-  /** Lists one that could not be set again, as ended. */
+  /** Returns a watch to the list as ended, because it could not be set again. */
   putBack(watch: PersonsWatch): void {
     this.#watches.set(watch.watchId, watch);
     this.#throttle.request();
@@ -153,12 +156,14 @@ export class PersonsWatches {
     return { ...info, connectionId: this.#connectionId };
   }
 
-  /** Those that stand, or stood when their session ended. */
+  /** The number of watches that are active or were active when their session ended. */
   get size(): number {
     return this.#watches.size - this.#fired().length;
   }
 
-  /** Whose watch the event was; null for the app's own. Answers once for an event. */
+  /**
+   * Returns the user's watch that received an event, or null if it was one of the app's own. Works only once per event.
+   */
   takeFired(event: WatchedEvent): PersonsWatch | null {
     const watch = this.#owners.get(event) ?? null;
     this.#owners.delete(event);
@@ -166,9 +171,11 @@ export class PersonsWatches {
   }
 
   /**
-   * Reads a node's data for the feed. Gentle: few at once, none when the connection is busy.
+   * Reads a znode's data for the feed. To limit the load, the read is skipped if too many are running or requests are
+   * queued.
    *
-   * @returns null when it is not read now; the promise gives null for what is too long or not there
+   * @returns null if the read is skipped. Otherwise a promise, which resolves with null if the value is too long or
+   *   missing.
    */
   readValue(client: ZooKeeper, path: string): Promise<NodeValueRead | 'refused' | null> | null {
     if (this.#reads >= READS_MAX || client.load.queued > 0) return null;
@@ -180,7 +187,7 @@ export class PersonsWatches {
       .finally(() => this.#reads--);
   }
 
-  /** After new credentials: what could not be read may be readable now. */
+  /** Retries the znodes that were unreadable. Call this after credentials were added. */
   async readAgain(client: ZooKeeper): Promise<void> {
     for (const watch of [...this.#watches.values()].filter(({ unread }) => unread)) {
       const read = this.readValue(client, watch.path);
@@ -194,12 +201,15 @@ export class PersonsWatches {
     this.#throttle.stop();
   }
 
-  /** Oldest first. */
+  /** Returns the fired one-shot watches, oldest first. */
   #fired(): PersonsWatch[] {
     return [...this.#watches.values()].filter(({ ended }) => ended === 'fired');
   }
 
-  /** The client also removes a watch by itself, when the session moves to a server without persistent watches. */
+  /**
+   * Handles a watch that the client removed itself, which happens when the session moves to a server without persistent
+   * watches.
+   */
   #onRemoved(watch: PersonsWatch): void {
     if (watch.ended !== null || this.#watches.get(watch.watchId) !== watch) return;
     watch.ended = 'expired';
@@ -210,10 +220,10 @@ export class PersonsWatches {
 
   #onEvent(watch: PersonsWatch, event: WatchedEvent): void {
     if (event.type === EventType.PersistentWatchRemoved) return this.#onRemoved(watch);
-    // The end of the session, and the client's own events about watches that were taken out.
+    // Ignore session events and the client's own events about removed watches.
     if (event.type < EventType.NodeCreated || event.type > EventType.NodeChildrenChanged) return;
     watch.events++;
-    // Several watches may see one event; the feed names the first.
+    // Several watches can receive the same event. The feed shows the first one.
     if (!this.#owners.has(event)) this.#owners.set(event, watch);
     if (event.path === watch.path) watch.unread = false;
     if (watch.oneShot) {

@@ -1,4 +1,4 @@
-/** The handlers of `watches.*`, `feed.*` and `requests.*`: watches that a person sets, and what they saw. */
+/** Handles the `watches.*`, `feed.*` and `requests.*` calls: the user's watches, the event feed and the request log. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
@@ -15,7 +15,12 @@ import { FEED_VALUE_BYTES_MAX, type PersonsWatch } from './persons-watches.ts';
 
 export const WATCHES_MAX = 1_000;
 
-/** Sets a watch. @throws UsageError TooManyWatches, WatchConflict; KeeperError NoNode (data, children), Unimplemented (before 3.6) */
+/**
+ * Sets a watch for the user.
+ *
+ * @throws UsageError TooManyWatches or WatchConflict.
+ * @throws KeeperError NoNode for a data or children watch, or Unimplemented for a persistent watch before 3.6.
+ */
 async function addWatch(
   connection: OpenConnection,
   watchId: string,
@@ -43,12 +48,15 @@ async function addWatch(
   } finally {
     watches.asked--;
   }
-  // A session that was replaced meanwhile took the watch with it.
+  // If the session was replaced in the meantime, the watch ended with the old session.
   if (client === connection.client) watches.admit(watch);
   return watches.infoOf(watch);
 }
 
-/** After a new session: sets the watches that ended with the last one again, one after the other. What cannot be set stays listed as ended. */
+/**
+ * Sets the watches that ended with the previous session again, one at a time. A watch that cannot be set remains listed
+ * as ended.
+ */
 export async function setWatchesAgain(connection: OpenConnection): Promise<void> {
   const { client } = connection;
   const { signal } = createCancel();
@@ -69,8 +77,8 @@ export async function setWatchesAgain(connection: OpenConnection): Promise<void>
 }
 
 /**
- * Before 3.9 a server keeps one mode for a session and a path (ZOOKEEPER-4466): a second watch of another kind would
- * silently change the first.
+ * Before 3.9, a server stores only one watch mode per session and path (ZOOKEEPER-4466), so a second watch of another
+ * kind would silently change the first.
  */
 async function refuseConflict(connection: OpenConnection, path: string, kind: WatchInfo['kind']): Promise<void> {
   const clash = clashing(connection.watches.kindsAt(path), kind);
@@ -96,7 +104,7 @@ async function setOnServer(connection: OpenConnection, watch: PersonsWatch, sign
       return;
     }
     case 'children':
-      // Raw: only the watch is wanted, so that the names are not even decoded.
+      // Only the watch is needed, so use the raw call, which does not decode the names.
       await client.getChildrenRaw(path, { watch: watcher, signal });
       return;
     case 'exists':
@@ -112,7 +120,10 @@ async function setOnServer(connection: OpenConnection, watch: PersonsWatch, sign
   await readOldValue(connection, watch);
 }
 
-/** The value that the feed shows as the old one when it changes; without the right to it the watch may hear nothing. */
+/**
+ * Caches the current value, which the feed shows as the old value after a change. If it is unreadable, the watch is
+ * flagged because it may receive no events.
+ */
 async function readOldValue(connection: OpenConnection, watch: PersonsWatch): Promise<void> {
   const { path } = watch;
   const value = await connection.watches.readValue(connection.client, path);
@@ -124,7 +135,7 @@ function noteValue({ notes }: OpenConnection, path: string, data: Uint8Array | n
   if ((data?.length ?? 0) <= FEED_VALUE_BYTES_MAX) notes.values.set(path, { data, mzxid });
 }
 
-/** Which of the server's tables a watch of a kind is in. */
+/** Maps each kind of watch to the server's watcher type. */
 const TYPES: Readonly<Record<WatchInfo['kind'], WatcherType>> = {
   data: WatcherType.Data,
   exists: WatcherType.Data,
@@ -148,7 +159,8 @@ async function removeFromServer(
   signal: CancelSignal,
 ): Promise<void> {
   try {
-    // Local: the watch is over here even if the server cannot be told now; it is not renewed on a reconnect.
+    // With `local`, the client removes the watch even if the server is unreachable, so it is not set again on
+    // reconnect.
     await client.removeWatches(path, watcher, TYPES[kind], { local: true, signal });
   } catch (error) {
     if (!isAnswer(error, 'NoWatcher')) throw error;

@@ -1,6 +1,6 @@
 /**
- * The view's side of the contract: typed calls and events over any link.
- * In: a link. Out: `call` and `on`. Must hold: a call always settles; it rejects with ApiError and nothing else.
+ * The UI's client for the host API: typed calls and events over any link. Every call settles, and rejects only with
+ * ApiError.
  */
 
 import { createBirpc } from 'birpc';
@@ -12,7 +12,7 @@ import { plainValue } from './plain-value.ts';
 
 export type { Link, LinkState } from './link.ts';
 
-/** A call that failed. `failure` is what the host said, or what this side knows when the host could not be asked. */
+/** A failed API call. `failure` comes from the host, or is created by the client if the host could not be reached. */
 export class ApiError extends Error {
   override readonly name = 'ApiError';
   readonly failure: Failure;
@@ -25,21 +25,29 @@ export class ApiError extends Error {
 
 export interface CallOptions {
   /**
-   * Asks the host to stop. The promise still settles by what the host answers: as a rule a failure of kind
-   * `cancelled`, or the result of what was done until then.
+   * Asks the host to cancel the call. The promise still settles with the host's reply, which is usually a failure of
+   * kind `cancelled` or a partial result.
    */
   readonly signal?: AbortSignal | undefined;
 }
 
 export interface Api {
-  /** @throws ApiError */
+  /**
+   * Calls a command on the host.
+   *
+   * @throws ApiError if the call fails.
+   */
   call<N extends CommandName>(name: N, params: Params<N>, options?: CallOptions): Promise<Result<N>>;
-  /** Calls `listener` for each event from now on, in the order in which the host sent them. @returns stops listening */
+  /**
+   * Subscribes to an event. Events arrive in the order in which the host sent them.
+   *
+   * @returns A function that removes the listener.
+   */
   on<N extends EventName>(event: N, listener: (payload: EventPayload<N>) => void): () => void;
   readonly linkState: LinkState;
-  /** @returns stops listening */
+  /** Subscribes to link state changes, and returns a function that removes the listener. */
   onLinkState(listener: (state: LinkState) => void): () => void;
-  /** Tries a lost link again at once. */
+  /** Retries a lost link immediately. */
   reconnect(): void;
   close(): void;
 }
@@ -47,8 +55,8 @@ export interface Api {
 const LOST = 'ConnectionLost';
 
 /**
- * Makes the typed client over a link.
- * Calls made before the link is open for the first time wait for it; while it is lost they fail at once.
+ * Creates the typed API client over a link. Calls made before the link first opens wait for it. Calls made while the
+ * link is lost fail immediately.
  */
 export function createApi(link: Link): Api {
   const listeners = new Map<string, Listeners<unknown>>();
@@ -56,7 +64,7 @@ export function createApi(link: Link): Api {
     try {
       listeners.get(name)?.tell(payload);
     } catch (error) {
-      // A listener's bug belongs to the page's own error handling; the carrier would swallow it.
+      // Rethrow outside birpc, which would swallow the error, so that the page's global error handler sees it.
       queueMicrotask(() => {
         throw error;
       });
@@ -67,9 +75,9 @@ export function createApi(link: Link): Api {
     {
       post: (frame) => link.send(frame),
       on: (receive) => void link.onFrame(receive),
-      // Only what this side offers: never something inherited from Object.
+      // Resolve only `event`, so that the host cannot call a method inherited from Object.
       resolver: (name) => (name === 'event' ? event : undefined),
-      // Long work is cancelled by the person, never by a clock.
+      // Calls have no timeout. The user cancels long operations.
       timeout: -1,
     },
   );
@@ -114,7 +122,10 @@ export function createApi(link: Link): Api {
   };
 }
 
-/** Resolves when the link is open for the first time. */
+/**
+ * Resolves when the link is open. Only the first connection attempt is awaited: a lost or closed link rejects
+ * immediately.
+ */
 function opened(link: Link, signal: AbortSignal | undefined): Promise<void> {
   if (link.state.kind === 'open') return Promise.resolve();
   if (link.state.kind !== 'connecting') return Promise.reject(new ApiError(lostFailure(link.state, true)));
@@ -139,7 +150,7 @@ function valueOf(outcome: CallOutcome): unknown {
   throw new ApiError(outcome.failure);
 }
 
-/** Whatever went wrong below, as the one class that callers know. */
+/** Converts any error to an ApiError, the only error class that callers handle. */
 function asApiError(error: unknown, state: LinkState): ApiError {
   if (error instanceof ApiError) return error;
   if (error instanceof LinkSendError) {
@@ -153,7 +164,7 @@ function asApiError(error: unknown, state: LinkState): ApiError {
   return new ApiError(failure({ kind: 'bug', code: 'Bug', message, retrySafe: false }));
 }
 
-/** @param unsent whether the call certainly never left this side */
+/** @param unsent True if the call was definitely never sent, which makes a retry safe. */
 function lostFailure(state: LinkState, unsent: boolean): Failure {
   const why = state.reason === null ? '' : ` (${state.reason})`;
   const message = unsent

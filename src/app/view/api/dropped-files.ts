@@ -1,8 +1,8 @@
-/** Where files lie that were dropped on the page: only Electron's preload can tell. */
+/** Finds the local paths of files that were dropped on the page. Only Electron's preload script can provide them. */
 
 import { BRIDGE_NAME, type ViewBridge } from '../../contract/wire-api.ts';
 
-/** @returns their paths; none in a browser, which keeps them to itself */
+/** Returns the local paths of dropped files. The list is empty in a browser, which does not expose file paths. */
 export function pathsOfDropped(files: Iterable<File>, page: object = globalThis): string[] {
   const bridge = (page as Readonly<Record<string, unknown>>)[BRIDGE_NAME] as ViewBridge | undefined;
   return bridge === undefined ? [] : [...files].map((file) => bridge.pathOf(file)).filter((path) => path !== '');

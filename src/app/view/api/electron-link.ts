@@ -1,9 +1,12 @@
-/** The link inside Electron: the bridge that the preload shows. It stays open until the host ends it. */
+/**
+ * The link to the host in Electron, built on the bridge that the preload script exposes. The link stays open until the
+ * host closes it.
+ */
 
 import type { ViewBridge } from '../../contract/wire-api.ts';
 import { LinkSendError, Listeners, type Link, type LinkState } from './link.ts';
 
-/** Makes a link of the preload's bridge, open at once. */
+/** Creates a link over the preload bridge. The link is open immediately. */
 export function electronLink(bridge: ViewBridge): Link {
   const states = new Listeners<LinkState>();
   const frames = new Listeners<unknown>();

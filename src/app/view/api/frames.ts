@@ -1,25 +1,28 @@
 /**
- * Frames as MessagePack, for WebSockets. 64-bit ids travel as bigint, bytes as bytes. A member that is undefined
- * is left out, so that it stays apart from null.
+ * Encodes RPC frames as MessagePack for the WebSocket link. 64-bit IDs are sent as bigint and byte arrays as binary.
+ * Undefined properties are omitted, so that they stay distinct from null.
  */
 
 import { Decoder, Encoder } from '@msgpack/msgpack';
 
 const decoder = new Decoder({ useBigInt64: true });
 
-/** Deeper nesting is not what the contract has. */
+/** No value in the API contract is nested deeper than this. */
 const DEPTH_MAX = 64;
 
-/** One frame as bytes. Each has an encoder of its own, since an encoder keeps the largest buffer that it ever needed. */
+/**
+ * Encodes one frame. Each call uses a new encoder, because an encoder retains the largest buffer that it has ever
+ * needed.
+ */
 export function encodeFrame(frame: unknown): Uint8Array<ArrayBuffer> {
   return new Encoder({ useBigInt64: true, ignoreUndefined: true }).encodeSharedRef(frame);
 }
 
 /**
- * One frame from bytes. Every byte array in it is a copy of its own: it neither keeps the message alive nor shares
- * memory with another value.
+ * Decodes one frame. Every byte array in the result is a copy, so it neither keeps the message in memory nor shares a
+ * buffer with another value.
  *
- * @throws RangeError, or MessagePack's DecodeError, when the bytes are not one well-formed value
+ * @throws RangeError or MessagePack's DecodeError if the bytes are not one well-formed value.
  */
 export function decodeFrame(bytes: Uint8Array): unknown {
   return ownBytes(decoder.decode(bytes), 0);

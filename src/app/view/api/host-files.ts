@@ -1,4 +1,7 @@
-/** Files between this browser and the machine where the app runs. In the desktop both are the same, and nothing is carried. */
+/**
+ * Uploads and downloads files between the browser and the machine that runs the app. The desktop app does not need
+ * this, because both are the same machine.
+ */
 
 import { FILES_PATH, bearer } from '../../contract/wire-api.ts';
 import { ApiError } from './api-client.ts';
@@ -7,7 +10,7 @@ import { PageKey } from './page-key.ts';
 const addressOf = (asked: Readonly<Record<string, string>>): string =>
   `${FILES_PATH}?${new URLSearchParams(asked).toString()}`;
 
-/** @param status 0: no answer */
+/** @param status The HTTP status, or 0 if there was no response. */
 function failed(status: number, text: string): ApiError {
   const lost = status === 0;
   return new ApiError({
@@ -32,14 +35,15 @@ const STOPPED = {
 } as const;
 
 /**
- * Brings a file to the folder for exports.
+ * Uploads a file to the host's export folder.
  *
- * @param told how much of it has gone, from 0 to 1
- * @returns where it lies there. @throws ApiError
+ * @param onProgress Receives the uploaded fraction, from 0 to 1.
+ * @returns The path of the file on the host.
+ * @throws ApiError if the upload fails or is cancelled.
  */
 export function uploadFile(file: File, told: (part: number) => void, signal: AbortSignal): Promise<string> {
   return new Promise((resolve, reject) => {
-    // fetch does not tell how far it is.
+    // XMLHttpRequest is used because fetch does not report upload progress.
     const request = new XMLHttpRequest();
     request.open('POST', addressOf({ name: file.name }));
     request.setRequestHeader('authorization', bearer(new PageKey(window).current ?? ''));
@@ -54,7 +58,11 @@ export function uploadFile(file: File, told: (part: number) => void, signal: Abo
   });
 }
 
-/** Has the browser download a file of the folder for exports. @throws ApiError */
+/**
+ * Starts a browser download of a file in the host's export folder.
+ *
+ * @throws ApiError if the host refuses the request or does not respond.
+ */
 export async function downloadFile(file: string): Promise<void> {
   const headers = { authorization: bearer(new PageKey(window).current ?? '') };
   const answer = await fetch(addressOf({ take: file }), { method: 'POST', headers }).catch(() => null);

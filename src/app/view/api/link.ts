@@ -1,36 +1,41 @@
-/** What carries frames between the view and the host. Frames are plain values (birpc's messages). */
+/** The link that carries frames between the UI and the host. A frame is a birpc message made of plain values. */
 
 /**
- * - connecting: not open yet, for the first time
- * - open: frames pass
- * - lost: it was open or should be; another attempt comes at `retryAtMs`, or only by hand when that is null
- * - closed: the end, by `close()` or because the host does not accept this page any more
+ * The state of the link to the host. `kind` is one of:
+ * - connecting: The link has not opened yet.
+ * - open: Frames can be sent and received.
+ * - lost: The connection failed. It is retried at `retryAtMs`, or only manually if that is null.
+ * - closed: The link has ended, because `close()` was called or the host no longer accepts this page.
  */
 export interface LinkState {
   readonly kind: 'connecting' | 'open' | 'lost' | 'closed';
-  /** One clause for a person, in English; null where nothing is wrong. */
+  /** A short English explanation for the user, or null if there is no problem. */
   readonly reason: string | null;
-  /** How often it has been open, this time included: above 1, events may have been missed meanwhile. */
+  /** The number of times that the link has opened. Above 1, events may have been missed while the link was down. */
   readonly opened: number;
-  /** When the next attempt comes, wall clock in ms. */
+  /** The time of the next connection attempt, in epoch milliseconds. */
   readonly retryAtMs: number | null;
 }
 
 export interface Link {
   readonly state: LinkState;
-  /** @returns stops listening */
+  /** Subscribes to state changes, and returns a function that removes the listener. */
   onState(listener: (state: LinkState) => void): () => void;
-  /** Sends one frame; only while open. @throws LinkSendError when the frame cannot be carried */
+  /**
+   * Sends one frame.
+   *
+   * @throws LinkSendError if the link is not open or the frame is too large.
+   */
   send(frame: unknown): void;
-  /** @returns stops listening */
+  /** Subscribes to incoming frames, and returns a function that removes the listener. */
   onFrame(listener: (frame: unknown) => void): () => void;
-  /** Tries again at once, where it is lost; otherwise does nothing. */
+  /** Retries immediately if the link is lost. Does nothing in any other state. */
   reconnect(): void;
-  /** Ends it for good. */
+  /** Closes the link permanently. */
   close(): void;
 }
 
-/** A frame that this link cannot carry: too long, or the link is not open. */
+/** Thrown when a frame cannot be sent, because it is too large or the link is not open. */
 export class LinkSendError extends Error {
   override readonly name = 'LinkSendError';
   readonly code: 'TooLarge' | 'NotOpen';
@@ -41,7 +46,7 @@ export class LinkSendError extends Error {
   }
 }
 
-/** Listeners of one kind; one that throws does not keep the others from hearing. */
+/** The listeners for one event. A listener that throws does not prevent the others from being called. */
 export class Listeners<T> {
   readonly #all = new Set<{ readonly fn: (value: T) => void }>();
 
@@ -53,7 +58,7 @@ export class Listeners<T> {
     };
   }
 
-  /** Tells everyone, then throws the first thing that a listener threw. */
+  /** Calls every listener, then rethrows the first error that a listener threw. */
   tell(value: T): void {
     let failed = false;
     let thrown: unknown;

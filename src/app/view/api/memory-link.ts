@@ -1,11 +1,10 @@
 /**
- * Both ends of a link inside one process, for tests. Frames are cloned as Electron's IPC clones them, and arrive
- * later than they were sent, in order.
+ * An in-process link for tests. Frames are cloned as in Electron's IPC, and are delivered asynchronously and in order.
  */
 
 import { LinkSendError, Listeners, type Link, type LinkState } from './link.ts';
 
-/** The host's end; fits the hosts' ViewChannel. */
+/** The host's end of an in-process link. It is compatible with `ViewChannel`. */
 export interface MemoryHostEnd {
   send(frame: unknown): void;
   onFrame(listener: (frame: unknown) => void): void;
@@ -18,7 +17,7 @@ export interface MemoryPair {
   readonly host: MemoryHostEnd;
 }
 
-/** An open link and the host's end of it. */
+/** Creates an open link together with the host's end of it. */
 export function memoryPair(): MemoryPair {
   const toView = new Listeners<unknown>();
   const toHost = new Listeners<unknown>();

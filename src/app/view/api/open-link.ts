@@ -1,4 +1,6 @@
-/** Chooses the link by where the page runs: Electron's bridge where there is one, else the host that served it. */
+/**
+ * Chooses the link to the host: Electron's bridge if it exists, otherwise a WebSocket to the host that served the page.
+ */
 
 import { BRIDGE_NAME, SESSION_PATH, SOCKET_PATH, bearer, type ViewBridge } from '../../contract/wire-api.ts';
 import { electronLink } from './electron-link.ts';
@@ -8,7 +10,12 @@ import { webSocketLink } from './websocket-link.ts';
 
 const PROBE_MS = 4_000;
 
-/** The link of this page. @returns null when the page has no key: it goes on to the one that says how to get in */
+/**
+ * Opens the link from this page to its host.
+ *
+ * @returns Null if the page has no access key. The browser is then redirected to a page that explains how to get
+ *   access.
+ */
 export async function openLink(page: Window & typeof globalThis = window): Promise<Link | null> {
   const bridge = (page as unknown as Record<string, unknown>)[BRIDGE_NAME];
   if (isBridge(bridge)) return electronLink(bridge);

@@ -1,6 +1,6 @@
 /**
- * The key by which the pages of this origin prove themselves to the web host. It is kept in the origin's storage, which
- * no page on another port can read, so that a reload and a second tab have it, too.
+ * The access key that authenticates this origin's pages to the web host. The key is kept in localStorage, so it
+ * survives a reload and is shared between tabs, but pages on other ports cannot read it.
  */
 
 import { ENTRY_HASH, KEY_PATH, bearer } from '../../contract/wire-api.ts';
@@ -8,7 +8,7 @@ import { ENTRY_HASH, KEY_PATH, bearer } from '../../contract/wire-api.ts';
 const STORED_AS = 'zooscope.key';
 const PATIENCE_MS = 10_000;
 
-/** The parts of a browser's window that are used here. */
+/** The members of the browser's `window` that this module uses. */
 export interface KeyPage {
   readonly location: { readonly hash: string; readonly origin: string; readonly pathname: string };
   readonly history: { replaceState(data: unknown, unused: string, url: string): void };
@@ -16,7 +16,7 @@ export interface KeyPage {
   fetch(url: string, init: RequestInit): Promise<Response>;
 }
 
-/** Only where the storage is full or forbidden: good until this page is left. */
+/** The fallback for when localStorage is full or blocked. A key stored here lasts until the page is unloaded. */
 const unstored = new WeakMap<KeyPage, string>();
 
 export class PageKey {
@@ -26,7 +26,10 @@ export class PageKey {
     this.#page = page;
   }
 
-  /** Null when this origin has none. Read anew each time, since another tab may have been let in meanwhile. */
+  /**
+   * The access key, or null if this origin has none. The key is read on every access, because another tab may have
+   * obtained a new one.
+   */
   get current(): string | null {
     const own = unstored.get(this.#page);
     if (own !== undefined) return own;
@@ -37,18 +40,21 @@ export class PageKey {
     }
   }
 
-  /** Changes the code in the page's address, where there is one, for the key. */
+  /** Exchanges the one-time code in the page's URL for the access key. Does nothing if the URL has no code. */
   async take(): Promise<void> {
     const { location, history } = this.#page;
     if (!location.hash.startsWith(ENTRY_HASH)) return;
     const code = location.hash.slice(ENTRY_HASH.length);
-    // At once, so that the code gets into no bookmark.
+    // Remove the code from the URL immediately, so that it cannot end up in a bookmark.
     history.replaceState(null, '', location.pathname);
     const key = await this.#ask(code);
     if (key !== null) this.#keep(key);
   }
 
-  /** Null when the code was used before, or the host does not answer: a key that is stored may still be good. */
+  /**
+   * Returns null if the code was already used or the host does not respond. A stored key may still be valid in that
+   * case.
+   */
   async #ask(code: string): Promise<string | null> {
     try {
       const answer = await this.#page.fetch(`${this.#page.location.origin}${KEY_PATH}`, {

@@ -1,12 +1,16 @@
 /**
- * Parameters as plain data. Stores hold reactive proxies, which no structured clone takes; a copy of the objects and
- * arrays around the values goes instead. Bytes are not copied.
+ * Converts call parameters to plain data. Stores hold reactive proxies, which cannot be structured-cloned, so objects
+ * and arrays are copied before they are sent. Byte arrays are not copied.
  */
 
-/** Deeper nesting is not what the contract has. */
+/** No value in the API contract is nested deeper than this. */
 const DEPTH_MAX = 64;
 
-/** @throws TypeError when there is something else than data in it, or it is nested too deeply */
+/**
+ * Returns a deep copy of a value without reactive proxies.
+ *
+ * @throws TypeError if the value contains a function or a symbol, or is nested too deeply.
+ */
 export function plainValue(value: unknown): unknown {
   return plain(value, 0);
 }

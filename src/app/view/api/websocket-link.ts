@@ -1,6 +1,6 @@
 /**
- * The link to the web host: one WebSocket at a time, opened again when it is lost, a little later each time.
- * Must hold: never two sockets at once; attempts are bounded, after which only `reconnect()` tries again.
+ * The link to the web host. It uses at most one WebSocket at a time, and reconnects with exponential backoff. After a
+ * limited number of attempts, only `reconnect()` tries again.
  */
 
 import { VIEW_FRAME_BYTES_MAX, socketProtocols } from '../../contract/wire-api.ts';
@@ -9,14 +9,14 @@ import { LinkSendError, Listeners, type Link, type LinkState } from './link.ts';
 
 const RETRY_FIRST_MS = 250;
 const RETRY_LONGEST_MS = 5_000;
-/** About five minutes of trying. */
+/** This many attempts take about five minutes. */
 const ATTEMPTS_MAX = 64;
 const OPEN = 1;
 
-/** Said to a person whose page has no key, or one of a host that is no more. */
+/** Shown when the page has no access key, or has a key from an earlier run of the host. */
 const NOT_KNOWN = 'Zooscope was started anew: open the address that it printed';
 
-/** The part of a browser's WebSocket that is used here. */
+/** The members of the browser's WebSocket that this module uses. */
 export interface SocketLike {
   binaryType: string;
   readonly readyState: number;
@@ -29,15 +29,18 @@ export interface SocketLike {
 }
 
 export interface WebSocketLinkOptions {
-  /** `ws://127.0.0.1:4711/socket` */
+  /** The WebSocket URL, for example `ws://127.0.0.1:4711/socket`. */
   readonly url: string;
-  /** What the page proves itself by to the host; null when it has none. Asked at each attempt: another tab may have a new one. */
+  /**
+   * Returns the page's access key, or null if there is none. Called for each attempt, because another tab may have
+   * obtained a new key.
+   */
   readonly key: () => string | null;
-  /** Opens a socket; the browser's WebSocket when absent. */
+  /** Opens a socket. Defaults to the browser's WebSocket. */
   readonly open?: (url: string, protocols: string[]) => SocketLike;
   /**
-   * Asked before another attempt: whether the host still knows this page. False ends the link for good;
-   * a rejection means that the host cannot be reached, so that trying again makes sense.
+   * Checks before each retry whether the host still accepts this page. A result of false closes the link permanently. A
+   * rejection means that the host is unreachable, so the retries continue.
    */
   readonly accepted?: () => Promise<boolean>;
 }
@@ -45,7 +48,7 @@ export interface WebSocketLinkOptions {
 const browserSocket = (url: string, protocols: string[]): SocketLike =>
   new WebSocket(url, protocols) as unknown as SocketLike;
 
-/** Opens a WebSocket to the host and keeps it open. */
+/** Opens a WebSocket to the host, and reconnects whenever the connection is lost. */
 export function webSocketLink(options: WebSocketLinkOptions): Link {
   return new WebSocketLink(options);
 }
@@ -102,7 +105,7 @@ class WebSocketLink implements Link {
   async #attempt(): Promise<void> {
     this.#timer = null;
     this.#attempts++;
-    // The first attempt needs no question: the page itself has just been served.
+    // The first attempt skips the check, because the host has only just served the page.
     const first = this.#attempts === 1 && this.#state.opened === 0;
     const known = first || (await stillAccepted(this.#options.accepted));
     if (this.#state.kind === 'closed' || this.#socket !== null) return;
@@ -164,7 +167,7 @@ class WebSocketLink implements Link {
     this.#states.tell(this.#state);
   }
 
-  /** Lets go of the socket: nothing that it still does is heard. */
+  /** Removes the handlers from the current socket, so that its later events are ignored, and returns the socket. */
   #detach(): SocketLike | null {
     const socket = this.#socket;
     this.#socket = null;
@@ -172,7 +175,8 @@ class WebSocketLink implements Link {
     socket.onopen = null;
     socket.onmessage = null;
     socket.onclose = null;
-    // An error may still come, and an error without a listener would end a process that stands in for a browser.
+    // Keep an error handler. An error may still arrive, and when a Node.js process acts as the browser, an unhandled
+    // error would crash it.
     socket.onerror = () => undefined;
     return socket;
   }
@@ -183,7 +187,7 @@ class WebSocketLink implements Link {
   }
 }
 
-/** Undefined when the message is not one well-formed value. */
+/** Decodes a message. Returns undefined if the message is malformed. */
 function readFrame(data: ArrayBuffer): unknown {
   try {
     return decodeFrame(new Uint8Array(data));

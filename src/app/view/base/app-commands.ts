@@ -19,9 +19,9 @@ import {
 } from '@lucide/vue';
 import type { Component } from 'vue';
 
-/** What a command is asked to work on. */
+/** The znode that a command acts on. */
 export interface Subject {
-  /** A node, or null while none is chosen. */
+  /** The path of the znode, or null if no znode is selected. */
   readonly path: string | null;
   readonly readOnly: boolean;
 }
@@ -31,28 +31,31 @@ export type MenuName = 'file' | 'node' | 'view' | 'go' | 'help';
 export interface CommandRow {
   readonly icon?: Component;
   /**
-   * Keys that work anywhere, e.g. `Mod+Shift+P`; first the one that menus show. `Mod` is Control, and Command on a Mac.
-   * key-bindings.ts replaces the keys that a Mac cannot use. Mod+0, Mod+- and Mod+= belong to the zoom.
-   * The browser's own keys that a page cannot have (Ctrl+W, Ctrl+T, Ctrl+N, Ctrl+Tab) need a second one that works there.
+   * Global shortcuts, such as `Mod+Shift+P`. Menus show the first one. `Mod` is Control, or Command on a Mac, where
+   * shortcuts that cannot be used are replaced (see `keysOnPlatform`). Mod+0, Mod+- and Mod+= are reserved for zoom. A
+   * shortcut that browsers reserve (Ctrl+W, Ctrl+T, Ctrl+N, Ctrl+Tab) needs an alternative that works in a browser.
    */
   readonly keys?: readonly string[];
-  /** Keys that work while the focus is in the tree, where they go before the others. */
+  /** Shortcuts that apply while the tree has focus. They take priority over global shortcuts. */
   readonly treeKeys?: readonly string[];
-  /** Whether it can be done to a subject; without it, always. */
+  /** Returns whether the command is enabled for a target. If omitted, the command is always enabled. */
   readonly when?: (subject: Subject) => boolean;
-  /** It needs a live ensemble: it is not offered on a node of a file. */
+  /** Whether the command needs a live ensemble. Such a command is not offered for znodes in a file. */
   readonly live?: boolean;
   /** The formats of files on which a `live` command is offered all the same. */
   readonly fileFormats?: readonly string[];
-  /** It takes something away, even where it asks first: the palette never chooses it by itself. */
+  /**
+   * Whether the command closes, deletes or overwrites something, with or without confirmation. The palette never
+   * preselects such a command.
+   */
   readonly destroys?: boolean;
-  /** A browser's menus leave it out. */
+  /** Whether the command is omitted from the menus in a browser. */
   readonly desktopOnly?: boolean;
   /** Red in menus. */
   readonly danger?: boolean;
   /**
-   * The menu and, after the colon, the group in it: a line stands between groups. `node` is also the menu of each node;
-   * all of them are in the desktop's menu bar (stores/menus.ts, hosts/electron/menu.ts), and in a browser behind one button.
+   * The command's position as `menu:group`. Separators are drawn between groups. The `node` menu is also the context
+   * menu of a znode. The menus appear in the desktop menu bar, or behind a single button in a browser.
    */
   readonly menu?: `${MenuName}:${string}`;
   /** The position in the menu's group. The default is 0, and the app's commands come first among equals. */
@@ -64,7 +67,7 @@ export const writable = ({ path, readOnly }: Subject): boolean => path !== null 
 /** The root cannot go. */
 export const movable = (subject: Subject): boolean => writable(subject) && subject.path !== '/';
 
-/** Checks each row, and keeps of their types the ids and menus. */
+/** Type-checks each definition. The returned type keeps only the command IDs and their `menu` literals. */
 const table = <const Rows extends Readonly<Record<string, CommandRow>>>(
   rows: Rows,
 ): { readonly [Id in keyof Rows]: Pick<Rows[Id], 'menu' & keyof Rows[Id]> } => rows;
@@ -101,7 +104,7 @@ export const COMMANDS = table({
   copyName: { when: onNode, menu: 'node:copy' },
   collapseAll: { icon: ChevronsDownUp, menu: 'node:tree' },
 
-  /** Opens the menus where the system has none: it stands in none of them. */
+  /** Opens the app's menu when there is no native menu bar. This command is not in any menu itself. */
   showMenu: { keys: ['F10'] },
   showPalette: { keys: ['Mod+Shift+P', 'F1'], menu: 'view:commands' },
   refresh: { keys: ['F5', 'Mod+R'], menu: 'view:commands' },
@@ -136,7 +139,7 @@ export const COMMANDS = table({
   showAbout: { menu: 'help:about' },
 });
 
-/** The commands of this table. */
+/** The ID of a command in `COMMANDS`. This excludes the generated commands that open views. */
 export type OwnCommandId = keyof typeof COMMANDS;
 
 /** The commands of this table that act on one znode. */

@@ -1,17 +1,17 @@
 /**
- * Rows of a list that are chosen to have something done to all of them: the rules of clicks and keys. Pure: each
- * function takes a state and gives the next one. Rows are told by a name that stays with them.
+ * Multi-row selection in a list, by mouse and keyboard. Each function is pure: it takes a selection and returns the
+ * next one. Rows are identified by stable names.
  */
 
 export interface ChosenRows {
   readonly names: ReadonlySet<string>;
-  /** Where a range begins: the row that was chosen last by itself. */
+  /** The row at which a range selection starts: the last row that was selected individually. */
   readonly anchor: string | null;
 }
 
 export const NONE_CHOSEN: ChosenRows = { names: new Set(), anchor: null };
 
-/** One row more, or one less. */
+/** Adds a row to the selection, or removes the row if it is already selected. */
 export function toggled({ names }: ChosenRows, name: string): ChosenRows {
   const next = new Set(names);
   if (!next.delete(name)) next.add(name);
@@ -19,10 +19,10 @@ export function toggled({ names }: ChosenRows, name: string): ChosenRows {
 }
 
 /**
- * All from where the range begins to a row, in place of what was chosen.
+ * Replaces the selection with the rows from the anchor to `to`.
  *
- * @param order of the rows as they are shown
- * @param from where a range begins as long as none has
+ * @param order The row names in display order.
+ * @param from The start of the range if there is no anchor yet.
  */
 export function ranged(
   { anchor }: ChosenRows,
@@ -37,7 +37,7 @@ export function ranged(
 
 export const allOf = (order: readonly string[]): ChosenRows => ({ names: new Set(order), anchor: order[0] ?? null });
 
-/** Without those that are not there any more; the same state where all are. */
+/** Removes rows that no longer exist from the selection. Returns the same object if nothing changes. */
 export function stillThere(chosen: ChosenRows, there: readonly string[]): ChosenRows {
   if (chosen.names.size === 0) return chosen;
   const known = new Set(there);

@@ -60,7 +60,7 @@ export const commandRow = (id: string): ReturnType<typeof definitions.get> => de
 /** Whether a command can be done to a subject. */
 export const canDo = (id: RegisteredCommandId, subject: Subject): boolean => commandRow(id)?.when?.(subject) ?? true;
 
-/** Whether a command is offered where nothing can change, as in a file. */
+/** Returns whether a command is offered for an offline source, such as a file or a data directory. */
 export const isForStill = (id: RegisteredCommandId, format?: string): boolean =>
   commandRow(id)?.live !== true || commandRow(id)?.fileFormats?.includes(format ?? '') === true;
 
@@ -75,7 +75,7 @@ function groupCommands(): readonly (readonly [place: string, ids: readonly Regis
 
 export const listCommandIds = (): readonly RegisteredCommandId[] => groupCommands().flatMap(([, ids]) => ids);
 
-/** The commands of a menu in order, by group. */
+/** Returns the commands of a menu in display order, split into groups. */
 export const menuGroups = (menu: MenuName): readonly (readonly RegisteredCommandId[])[] =>
   groupCommands().flatMap(([place, ids]) => (place.startsWith(`${menu}:`) ? [ids] : []));
 

@@ -1,26 +1,26 @@
 /**
- * While an input method composes a word (Pinyin, Kana), Enter, Escape and the arrows are its own: they take the letters,
- * give them up, or choose a candidate. Browsers tell the page of them all the same.
- * Must hold: no field, dialog or command of the app sees such a key.
+ * While an input method (IME) composes text, such as Pinyin or Kana, it uses Enter, Escape and the arrow keys to
+ * confirm, cancel or pick a candidate. Browsers still send these key events to the page. No field, dialog or command of
+ * the app may receive them.
  */
 
-/** The code of every key that an input method has taken. Safari tells of the last one after the composition has ended. */
+/** The keyCode of any key that an IME has handled. Safari reports the last such key after the composition has ended. */
 const TAKEN = 229;
 
 const isTaken = (event: KeyboardEvent): boolean => event.isComposing || event.keyCode === TAKEN;
 
-/** Keeps such keys from every handler in a page. */
+/** Stops key events that belong to an IME composition from reaching the page's handlers. */
 export function holdComposingKeys(page: Window): void {
   page.addEventListener(
     'keydown',
     (event) => {
-      // The editor follows compositions by itself, and needs their keys for that.
+      // Monaco tracks compositions itself and needs these key events.
       if (isTaken(event) && !(event.target instanceof Element && event.target.closest('.monaco-editor')))
         event.stopPropagation();
     },
     { capture: true },
   );
-  // What it lets pass would go on to dialogs and commands, which listen at the window.
+  // Stop the events that Monaco lets bubble, before they reach the dialogs and commands that listen on the window.
   page.document.addEventListener('keydown', (event) => {
     if (isTaken(event)) event.stopPropagation();
   });

@@ -1,4 +1,7 @@
-/** Connect strings for the dialog: the servers as text, and a fault that names a message under `connection.problem`. */
+/**
+ * Connect string helpers for the connection dialog. A parse error is reported as the name of a message under
+ * `connection.problem`.
+ */
 
 import { readConnectString as read, type ConnectFault } from '../../../core/model/connect-string.ts';
 import { formatAddress } from '../../../core/model/server-names.ts';
@@ -7,7 +10,9 @@ export type ConnectString =
   | { readonly ok: true; readonly servers: readonly string[]; readonly chroot: string | null }
   | { readonly ok: false; readonly problem: ConnectFault };
 
-/** `127.0.0.1:27444 +2 /app`: enough to tell it by, where the whole of it has no room. As it stands where it cannot be read. */
+/**
+ * Shortens a connect string for narrow spaces, for example to `127.0.0.1:27444 +2 /app`. The string is not validated.
+ */
 export function briefConnectString(connectString: string): string {
   const [servers = '', ...chroot] = connectString.trim().split('/');
   const [first = '', ...others] = servers
@@ -21,7 +26,7 @@ export function briefConnectString(connectString: string): string {
   ].join(' ');
 }
 
-/** Reads a connect string. */
+/** Parses a connect string into its servers and chroot, or returns the reason why it is invalid. */
 export function readConnectString(typed: string): ConnectString {
   const reading = read(typed);
   if (!reading.ok) return { ok: false, problem: reading.fault };

@@ -1,30 +1,35 @@
-/** Which nodes of a comparison are meant by what is ticked in its tree: pure. */
+/** Pure functions that turn the checked rows of a comparison tree into the list of znodes to write. */
 
 import type { Difference } from './difference-tree.ts';
 
-/** A difference and what it is: only in b (`create`), only in a (`remove`), or something else. */
+/**
+ * A difference with its action: `create` if the znode exists only on side B, `remove` if it exists only on side A, and
+ * another value otherwise.
+ */
 export interface ChoosableDifference extends Difference {
   readonly action: string;
 }
 
 export interface ChosenNode {
-  /** Relative to the root of the comparison. */
+  /** The path relative to the root of the comparison. */
   readonly path: string;
-  /** With everything below it. */
+  /** Whether the znode's descendants are included. */
   readonly below: boolean;
 }
 
-/** Whether a node is ticked, itself or with a branch above it. */
+/** Returns whether a znode or one of its ancestors is checked. */
 export function isTicked(ticked: ReadonlySet<string>, path: string): boolean {
   return ticked.has(path) || hasTickAbove(ticked, path);
 }
 
-/** Whether a branch above a node is ticked. */
 export function hasTickAbove(ticked: ReadonlySet<string>, path: string): boolean {
   return parentsOf(path).some((parent) => ticked.has(parent));
 }
 
-/** The nodes above one, the nearest first, down to the root (empty); none for the root. */
+/**
+ * Returns the ancestors of a relative path, from the parent up to the root (the empty string). The root has no
+ * ancestors.
+ */
 function parentsOf(path: string): string[] {
   if (path === '') return [];
   const out: string[] = [];
@@ -33,13 +38,14 @@ function parentsOf(path: string): string[] {
 }
 
 /**
- * The nodes to be written to one side. Those above a chosen one that the side does not have come with it, since it
- * could not be created without them.
+ * Returns the znodes to write to the target side. Ancestors that the target lacks are included, because a selected
+ * znode cannot be created without them.
  *
- * @param items the differences that are shown
- * @param ticked paths of nodes and branches; a branch stands for what is shown below it
- * @param missing what a node is that the side does not have
- * @param all whether every difference is shown; else a branch stands for everything below it, shown or not
+ * @param items The displayed differences.
+ * @param checked The paths of the checked rows. A checked branch covers the differences below it.
+ * @param missing The action that marks a znode as missing from the target side.
+ * @param isComplete Whether `items` holds every difference. If not, a checked branch covers its whole subtree,
+ *   displayed or not.
  */
 export function chosenNodes(
   items: readonly ChoosableDifference[],
@@ -60,7 +66,10 @@ export function chosenNodes(
   return [...chosen.values()];
 }
 
-/** The nodes to write for one difference. A znode that only one side has comes with its descendants. */
+/**
+ * Returns the znodes to write for one difference. A znode that exists on only one side is included with its
+ * descendants.
+ */
 export function nodesOfDifference(
   items: readonly ChoosableDifference[],
   item: ChoosableDifference,

@@ -1,8 +1,8 @@
-/** Differences as a tree: branches with how many there are below them, which open and close. */
+/** Arranges differences as a tree of collapsible branches, each with a count of the differences below it. */
 
-/** What a difference is for the tree. */
+/** The fields of a difference that the tree needs. */
 export interface Difference {
-  /** Relative to the root of the comparison; empty for the root itself. */
+  /** The path relative to the root of the comparison. It is empty for the root itself. */
   readonly path: string;
 }
 
@@ -10,9 +10,9 @@ export interface DifferenceRow<T extends Difference> {
   readonly path: string;
   readonly name: string;
   readonly depth: number;
-  /** Null for a branch that does not differ itself. */
+  /** The difference at this path, or null if only descendants differ. */
   readonly item: T | null;
-  /** Differences below it. */
+  /** The number of differences among the descendants. */
   readonly below: number;
   readonly open: boolean;
 }
@@ -34,10 +34,10 @@ const branch = <T>(path: string, name: string): Branch<T> => ({
 });
 
 /**
- * The rows on screen, a branch before what is in it, in the order in which the items came.
+ * Returns the visible rows. A branch precedes its children, and siblings keep the order of `items`.
  *
- * @param closed paths of branches that are closed
- * @param rootName what the root is called
+ * @param closed The paths of the collapsed branches.
+ * @param rootName The label of the root row.
  */
 export function differenceRows<T extends Difference>(
   items: readonly T[],

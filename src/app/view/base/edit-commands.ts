@@ -11,8 +11,9 @@ const SHORTCUTS: Readonly<Record<EditCommand, { readonly letter: string; readonl
 export const isEditCommand = (command: string): command is EditCommand => Object.hasOwn(SHORTCUTS, command);
 
 /**
- * Monaco, the hex editor and the tables have their own history and selection, which the browser's editing commands do
- * not reach. They all handle the shortcut, so it is sent first, and the browser acts only if nothing consumed it.
+ * Runs an edit command on the focused control. Monaco, the hex editor and the tables have their own undo history and
+ * selection, which the browser's editing commands do not affect. They all handle the keyboard shortcut, so the shortcut
+ * is dispatched first, and the browser's command runs only if no control handled it.
  */
 export function runEditCommand(command: EditCommand, mac: boolean): void {
   const { letter, shiftKey } = SHORTCUTS[command];

@@ -1,4 +1,4 @@
-/** Paths by a few of their letters, as editors find files. */
+/** Fuzzy matching of paths, like the quick-open file search in code editors. */
 
 import { decodedName } from '../../../core/model/zpath.ts';
 
@@ -11,7 +11,7 @@ function hasInOrder(text: string, letters: string): boolean {
   return true;
 }
 
-/** Lower is better; -1 where it does not fit. */
+/** Ranks how well a path matches a search term. Lower is better, and -1 means no match. */
 function rankOf(path: string, word: string): number {
   if (!hasInOrder(path, word)) return -1;
   const name = path.slice(path.lastIndexOf('/') + 1);
@@ -26,9 +26,9 @@ function rankOf(path: string, word: string): number {
 }
 
 /**
- * The paths that have the letters of each typed word in their order, the best first.
+ * Returns the paths that contain the letters of each query term in order, best match first.
  *
- * @param paths of equally good ones the earlier wins; one may come twice
+ * @param paths The candidates, which may contain duplicates. Among equal matches, the earlier path comes first.
  */
 export function fuzzyPaths(paths: Iterable<string>, typed: string, most: number): string[] {
   const words = typed

@@ -1,16 +1,16 @@
 /**
- * Keys: which command a key press asks for, by the table of commands, and how keys are written for people.
- * Must hold: no two commands share keys within one scope.
+ * Maps key presses to commands, and formats shortcuts for display. No two commands may share a shortcut within one
+ * scope.
  */
 
 import { commandRow, listCommandIds } from './commands.ts';
 
-/** Where a binding works: anywhere, or while the focus is in the tree. */
+/** Where a key binding applies: everywhere, or only while the tree has focus. */
 export type KeyScope = 'global' | 'tree';
 
 export interface KeyBinding {
   readonly command: string;
-  /** First the one that menus show. */
+  /** The shortcuts of the command. Menus show the first one. */
   readonly keys: readonly string[];
   readonly scope: KeyScope;
 }
@@ -27,12 +27,12 @@ export const listKeyBindings = (): readonly KeyBinding[] =>
 
 /** Shortcuts that a Mac cannot use, and what replaces them there. `Ctrl` is the Mac's Control key. */
 const MAC_REPLACEMENTS: Readonly<Record<string, string>> = {
-  // Option moves the caret with an arrow key, and types a character with a letter.
+  // On a Mac, Option with an arrow key moves the caret, and Option with a letter types a character.
   'Alt+ArrowLeft': 'Mod+[',
   'Alt+ArrowRight': 'Mod+]',
   'Alt+ArrowUp': 'Mod+ArrowUp',
   'Alt+W': 'Ctrl+W',
-  // These switch applications, close all windows and create a sticky note.
+  // macOS uses these shortcuts to switch applications, close all windows and create a sticky note.
   'Mod+Tab': 'Ctrl+Tab',
   'Mod+Shift+Tab': 'Ctrl+Shift+Tab',
   'Mod+Shift+Alt+W': 'Ctrl+Shift+W',
@@ -42,7 +42,7 @@ const MAC_REPLACEMENTS: Readonly<Record<string, string>> = {
   'Alt+Home': 'Mod+Shift+H',
 };
 
-/** On most Macs these keys need Fn. */
+/** On most Macs, the function keys and Delete need the Fn key. */
 const needsFn = (keys: string): boolean => /\b(F\d+|Delete)$/.test(keys);
 
 /** Adapts the shortcuts of a command to the platform. Menus show the first one. */
@@ -60,7 +60,10 @@ export interface KeyPress {
   readonly shiftKey: boolean;
 }
 
-/** The binding's name of a key press, e.g. `Mod+Shift+P`; letters and digits by their place, whatever Alt makes of them. */
+/**
+ * Converts a key press to shortcut notation, such as `Mod+Shift+P`. If Alt changes the character of a letter or digit
+ * key, the physical key is used instead.
+ */
 export function pressName(press: KeyPress, mac: boolean): string {
   const mod = mac ? press.metaKey : press.ctrlKey;
   const other = mac ? press.ctrlKey && 'Ctrl' : press.metaKey && 'Meta';
@@ -77,17 +80,20 @@ function isAltGrText({ key, ctrlKey, altKey }: KeyPress, mac: boolean): boolean 
   return key === 'Dead' || /^[\p{Script=Latin}\p{Script=Common}]$/u.test(key);
 }
 
-/** Whether a key press moves the caret in a text field, which must then keep it. Only a Mac has such shortcuts. */
+/**
+ * Returns whether a key press moves the caret in a text field, in which case it must not run a command. This conflict
+ * exists only on a Mac.
+ */
 export const movesCaret = ({ key }: KeyPress, mac: boolean): boolean => mac && key.startsWith('Arrow');
 
 function keyName({ key, code }: KeyPress): string {
   const place = /^(?:Key([A-Z])|Digit([0-9]))$/.exec(code);
-  // With a Latin layout the key's own letter counts (Dvorak, AZERTY); otherwise its place.
+  // With a Latin layout (including Dvorak and AZERTY), use the typed letter. Otherwise use the physical key.
   if (/^[a-z]$/i.test(key)) return key.toUpperCase();
   return place?.[1] ?? place?.[2] ?? key;
 }
 
-/** The command that a key press asks for, or null. The scopes are tried in the order given. */
+/** Returns the command bound to a key press, or null. The scopes are searched in the given order. */
 export function commandFor(press: KeyPress, mac: boolean, scopes: readonly KeyScope[]): string | null {
   const name = pressName(press, mac);
   const bindings = listKeyBindings();
@@ -119,7 +125,7 @@ const SIGNS: Readonly<Record<string, string>> = {
   Insert: 'Ins',
 };
 
-/** Keys as people know them: `Ctrl+Shift+P`, or `⇧⌘P` on a Mac. */
+/** Formats a shortcut for display, for example `Ctrl+Shift+P`, or `⇧⌘P` on a Mac. */
 export function showKeys(keys: string, mac: boolean): string {
   const parts = keys.split('+');
   if (!mac) return parts.map((part) => (part === 'Mod' ? 'Ctrl' : (SIGNS[part] ?? part))).join('+');
@@ -130,7 +136,7 @@ export function showKeys(keys: string, mac: boolean): string {
     .join('');
 }
 
-/** The keys that menus show for a command, or undefined when it has none. */
+/** Returns the shortcut that menus show for a command, or undefined if the command has none. */
 export function keysOf(command: string, mac: boolean): string | undefined {
   const { keys = [], treeKeys = [] } = commandRow(command) ?? {};
   return keysOnPlatform(keys.length > 0 ? keys : treeKeys, mac)[0];

@@ -1,11 +1,11 @@
 /**
- * The order of the command palette. In: what matches and what was run lately. Out: what is most likely wanted first.
- * Must hold: what ends, deletes or overwrites something comes last, and is never chosen by itself.
+ * Sorts the command palette so that the most likely command comes first. Commands that close, delete or overwrite
+ * something come last, and are never preselected.
  */
 
 import { commandRow } from './commands.ts';
 
-/** What people look for most, in this order; the rest follows by name. */
+/** The most commonly needed commands, in display order. All other commands follow alphabetically. */
 const WANTED: readonly string[] = [
   'goToPath',
   'refresh',
@@ -25,7 +25,7 @@ const WANTED: readonly string[] = [
   'exportNode',
   'compareNode',
 ];
-/** It changes the ensemble without a question: for those who look for it. */
+/** Save writes to the ensemble without confirmation, so it is listed after the other non-destructive commands. */
 const LAST_HARMLESS = 'save';
 
 export interface PaletteEntry {
@@ -35,7 +35,7 @@ export interface PaletteEntry {
 
 export const destroys = (command: string): boolean => commandRow(command)?.destroys ?? false;
 
-/** @param recent newest first */
+/** @param recent The recently run commands, newest first. */
 export function paletteOrder<T extends PaletteEntry>(
   entries: readonly T[],
   recent: readonly string[],
@@ -53,14 +53,14 @@ export function paletteOrder<T extends PaletteEntry>(
   );
 }
 
-/** The place that is chosen before a person chooses: the first, or none where everything destroys. */
+/** Returns the index of the entry to preselect: 0, or -1 if the list is empty or has only destructive commands. */
 export const firstChosen = (ordered: readonly PaletteEntry[]): number =>
   ordered[0] === undefined || destroys(ordered[0].command) ? -1 : 0;
 
 const RECENT_MAX = 5;
 const KEY = 'zooscope.palette';
 
-/** The commands last run from the palette, newest first. */
+/** Returns the commands most recently run from the palette, newest first. */
 export function recentCommands(storage: Storage = localStorage): readonly string[] {
   try {
     const kept: unknown = JSON.parse(storage.getItem(KEY) ?? '[]');
@@ -75,6 +75,6 @@ export function noteCommand(command: string, storage: Storage = localStorage): v
   try {
     storage.setItem(KEY, JSON.stringify(next));
   } catch {
-    // Only the order of the palette is lost.
+    // A storage failure is harmless. It only affects the order of the palette.
   }
 }

@@ -1,16 +1,16 @@
-/** What the path bar offers while a path is being typed. */
+/** Autocompletion for the path bar. */
 
 import { readVisible } from '../../../core/model/visible-text.ts';
 import { joinPath, pathProblem } from '../../../core/model/zpath.ts';
 import { nameFilter } from './tree/name-filter.ts';
 
-/** The node whose children are asked for, and what their names must begin with. */
+/** The znode whose children are suggested, and the typed start of the child's name. */
 export interface CompletionQuery {
   readonly parent: string;
   readonly prefix: string;
 }
 
-/** Splits what was typed; null when nothing can be offered for it. */
+/** Splits typed text into a parent path and a name prefix. Returns null if the text cannot be completed. */
 export function completionQuery(typed: string): CompletionQuery | null {
   if (!typed.startsWith('/') || typed.startsWith('//')) return null;
   const path = readVisible(typed);
@@ -20,9 +20,10 @@ export function completionQuery(typed: string): CompletionQuery | null {
 }
 
 /**
- * The paths to offer: names that begin as typed first, then those that hold it, each in the order given.
+ * Returns the suggested paths. Names that start with the prefix come first, followed by names that contain it. Each
+ * group keeps the given order.
  *
- * @param names of the parent's children, sorted
+ * @param names The sorted names of the parent's children.
  */
 export function completions(names: Iterable<string>, query: CompletionQuery, max: number): string[] {
   const wanted = query.prefix.toLowerCase();
@@ -37,7 +38,10 @@ export function completions(names: Iterable<string>, query: CompletionQuery, max
   return [...first, ...then].slice(0, max).map((name) => joinPath(query.parent, name));
 }
 
-/** A typed or pasted path as it is meant: as it was shown, without blanks around it, a doubled or a trailing slash. */
+/**
+ * Normalizes a typed or pasted path. Trims whitespace, removes repeated and trailing slashes, adds a missing leading
+ * slash, and decodes the escapes that the UI uses for invisible characters.
+ */
 export function tidyPath(typed: string): string {
   const path = typed.trim().replace(/\/{2,}/g, '/');
   const rooted = path.startsWith('/') ? path : `/${path}`;

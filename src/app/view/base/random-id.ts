@@ -1,4 +1,7 @@
-/** Names for work whose events come back to every window. */
+/** Generates IDs for operations whose events are broadcast to every window. */
 
-/** One that no other window makes. Not `randomUUID`, which a page served by plain HTTP from another machine lacks. */
+/**
+ * Returns an ID that is unique across windows. `randomUUID` is not used, because it is unavailable in a page served
+ * over plain HTTP from another machine.
+ */
 export const randomId = (): string => crypto.getRandomValues(new Uint32Array(4)).join('-');

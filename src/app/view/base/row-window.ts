@@ -1,7 +1,6 @@
 /**
- * Which of many rows are on screen, and where each lies. In: the scrolled element, how many rows there are and how high
- * they are. Out: the rows that have to be in the document, however many there are, and ways to scroll.
- * Positions beyond what an element can be high are scaled (tree/scroll-map.ts).
+ * Virtual scrolling. Given a scroll container, a row count and the row heights, this computes which rows to render and
+ * where. `ScrollMap` scales the positions when the rows exceed the maximum height of an element.
  */
 
 import {
@@ -17,38 +16,44 @@ import {
 } from 'vue';
 import { ScrollMap } from './tree/scroll-map.ts';
 
-/** Rows around those on screen that are in the document as well. */
+/** The number of extra rows that are rendered above and below the viewport. */
 const SPARE_ROWS = 8;
-/** Small moves leave the bar beside its share of the whole (scroll-map.ts): put right when they are over. */
+/**
+ * Small scroll steps move the scroll bar away from its proportional position (see `ScrollMap`). The bar is corrected
+ * after scrolling has stopped for this long.
+ */
 const SETTLE_MS = 200;
 
 export interface Rows {
   readonly count: () => number;
-  /** Pixels of every row, or of each. */
+  /** Returns the row height in pixels: one number for all rows, or a function of the row index. */
   readonly heights: () => number | ((at: number) => number);
 }
 
 export interface RowWindow {
-  /** The first row in the document, and the one after the last. */
+  /** The range of rows to render. `end` is exclusive. */
   readonly range: ComputedRef<{ readonly first: number; readonly end: number }>;
-  /** The first row on screen, and the last. */
+  /** The first and last visible rows. */
   readonly onScreen: ComputedRef<{ readonly first: number; readonly last: number }>;
-  /** Pixels that the element with the rows has. */
+  /** The height of the element that contains the rows, in pixels. */
   readonly height: ComputedRef<number>;
-  /** Where a row begins in that element. */
+  /** Returns the top position of a row within the element that contains the rows. */
   readonly yOf: (at: number) => number;
-  /** Pixels above what is on screen. */
+  /** The height of the content above the viewport, in pixels. */
   readonly offset: Readonly<Ref<number>>;
   readonly scrollTo: (offset: number) => void;
-  /** Rows came or went above what is on screen, so many pixels high: it stays where it is. */
+  /**
+   * Keeps the visible rows in place after rows were added or removed above the viewport. `by` is the change in height,
+   * in pixels.
+   */
   readonly shift: (by: number) => void;
-  /** Scrolls as far as is needed to have a row on screen whole. */
+  /** Scrolls just far enough to make a row fully visible. */
   readonly reveal: (at: number) => void;
-  /** For the scroll event. */
+  /** The handler for the container's scroll event. */
   readonly onScroll: () => void;
 }
 
-/** The row at a place: the last one that begins there or above. */
+/** Returns the index of the last row that starts at or above `y`. */
 function rowAt(starts: Float64Array, y: number): number {
   let low = 0;
   let high = Math.max(0, starts.length - 2);
@@ -60,14 +65,17 @@ function rowAt(starts: Float64Array, y: number): number {
   return low;
 }
 
-/** Where each of so many rows begins, and after the last where it ends. */
+/** Returns the top position of each row, followed by the bottom position of the last row. */
 function startsOf(count: number, heightOf: (at: number) => number): Float64Array {
   const starts = new Float64Array(count + 1);
   for (let at = 0; at < count; at++) starts[at + 1] = (starts[at] as number) + heightOf(at);
   return starts;
 }
 
-/** Where rows begin: counted where all are as high, else looked up. */
+/**
+ * Converts between row indices and positions. Uniform rows use arithmetic, and rows of varying height use a lookup
+ * table.
+ */
 function usePlaces({ count, heights }: Rows): {
   readonly startOf: (at: number) => number;
   readonly at: (y: number) => number;
@@ -85,7 +93,7 @@ function usePlaces({ count, heights }: Rows): {
   };
 }
 
-/** Keeps the height of an element while it is there. */
+/** Tracks the height of an element while it is mounted. */
 function useHeight(element: Readonly<Ref<HTMLElement | null>>): Readonly<Ref<number>> {
   const height = ref<number>(400);
   const observer = new ResizeObserver(() => {
@@ -103,17 +111,17 @@ function useHeight(element: Readonly<Ref<HTMLElement | null>>): Readonly<Ref<num
   return height;
 }
 
-/** Keeps the offset into the rows and the element's scroll bar in sync. The two differ when `map` scales. */
+/** Keeps the content offset and the element's scroll position in sync. The two differ when `map` scales positions. */
 function useScrollPosition(scroller: Readonly<Ref<HTMLElement | null>>, map: ComputedRef<ScrollMap>) {
   const offset = shallowRef<number>(0);
-  /** Where the scroll bar is, in the scrolled element's pixels. */
+  /** The element's `scrollTop`, in pixels. */
   const bar = shallowRef<number>(0);
   let settling: ReturnType<typeof setTimeout> | undefined;
 
   function scrollTo(next: number): void {
     offset.value = map.value.clamp(next);
     bar.value = map.value.barAt(offset.value);
-    // The element may have to grow first.
+    // Wait for the next render, because the element may have to grow first.
     void nextTick(() => {
       if (scroller.value !== null) scroller.value.scrollTop = bar.value;
     });
@@ -122,13 +130,13 @@ function useScrollPosition(scroller: Readonly<Ref<HTMLElement | null>>, map: Com
   function shift(by: number): void {
     offset.value = Math.max(0, offset.value + by);
     bar.value = map.value.barAt(offset.value);
-    // How many rows there are now is known with the next drawing.
+    // The new row count is known only after the next render.
     void nextTick(() => scrollTo(offset.value));
   }
 
   function onScroll(): void {
     const now = scroller.value?.scrollTop ?? 0;
-    // Our own move, as the browser rounds it.
+    // Ignore the event caused by our own scrolling. The browser rounds the position.
     if (Math.abs(now - bar.value) < 1) return;
     offset.value = map.value.offsetAt(now, { bar: bar.value, offset: offset.value });
     bar.value = now;
@@ -140,7 +148,7 @@ function useScrollPosition(scroller: Readonly<Ref<HTMLElement | null>>, map: Com
   watch(map, (now) => {
     if (offset.value > now.clamp(offset.value)) scrollTo(offset.value);
   });
-  // Out of the document, an element forgets where it was scrolled to.
+  // An element loses its scroll position while it is detached from the document.
   onActivated(() => {
     if (scroller.value !== null) scroller.value.scrollTop = bar.value;
   });

@@ -1,19 +1,19 @@
-/** What a person needs to hear once, however often the app is started. */
+/** Tracks notices that the user should see only once, even across restarts of the app. */
 
 const KEY = 'zooscope.said.';
 
 /**
- * Notes that something was said.
+ * Records that a notice is being shown.
  *
- * @param about what it is about, such as the id of a profile
- * @returns false when the very same was said of it before
+ * @param topic What the notice is about, such as the ID of a profile.
+ * @returns False if the same notice was already shown for this topic.
  */
 export function sayOnce(about: string, what: string, storage: Storage = localStorage): boolean {
   try {
     if (storage.getItem(KEY + about) === what) return false;
     storage.setItem(KEY + about, what);
   } catch {
-    // Then it is said again with the next start.
+    // Without storage, the notice is shown again after the next start.
   }
   return true;
 }

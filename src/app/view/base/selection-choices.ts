@@ -7,10 +7,11 @@ export interface TransferChoice {
 }
 
 /**
- * Unselected parents are added with `ifMissing`: a copy creates them where necessary, and never overwrites them.
+ * Builds the `only` list. Unselected parents are added with `ifMissing`, so a copy creates them where necessary but
+ * never overwrites them.
  *
- * @param selected paths relative to the root of the job
- * @param descendants whether each selected znode comes with its subtree
+ * @param selected The paths relative to the root of the job.
+ * @param descendants Whether each selected znode includes its subtree.
  */
 export function selectionChoices(selected: readonly string[], descendants: boolean): TransferChoice[] {
   const paths = new Set(selected);

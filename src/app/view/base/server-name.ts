@@ -1,11 +1,11 @@
-/** A name for a connection that nobody has named: what its servers have in common, and what its chroot is called. */
+/** Derives a default name for a connection from its first host name and its chroot. */
 
 import { readConnectString } from './connect-string.ts';
 
 const NAME_MAX = 200;
-/** What says only that it is a ZooKeeper, and which. */
+/** Matches host name labels such as `zk-1`, which do not identify an ensemble. */
 const PLAIN = /^(zk|zoo|zookeeper|server|node|host)?[-_]?\d*$/i;
-/** What every name of a company ends with. */
+/** Domain labels that are too common to identify an ensemble. */
 const COMMON = new Set([
   'com',
   'net',
@@ -21,7 +21,7 @@ const COMMON = new Set([
   'localdomain',
 ]);
 
-/** `zk-1.orders.internal:2181/kafka` is `orders kafka`. */
+/** Suggests a connection name. For example, `zk-1.orders.internal:2181/kafka` gives `orders kafka`. */
 export function nameOfServers(connectString: string): string {
   const read = readConnectString(connectString);
   if (!read.ok) return connectString.trim().slice(0, NAME_MAX);

@@ -1,6 +1,6 @@
-/** Names of tabs: as short as they can be without two being alike. */
+/** Computes the shortest tab titles that are still distinct. */
 
-/** The end of a path, with as many of its parents as tell it from the others. */
+/** Returns the fewest trailing segments of a path that distinguish it from the other paths. */
 export function shortestEnd(path: string, all: readonly string[]): string {
   const endOf = (one: string, names: number): string => one.split('/').slice(-names).join('/');
   const isShared = (names: number): boolean =>

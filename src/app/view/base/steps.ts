@@ -1,15 +1,15 @@
-/** Long work in short steps, so that the window draws and answers meanwhile. */
+/** Splits long computations into short steps, so that the window keeps rendering and responding to input. */
 
-/** Work that yields wherever it may be put aside. */
+/** A computation written as a generator, which yields at every point where it may be paused. */
 export type Steps<Result = void> = Generator<void, Result, void>;
 
-/** How long it keeps the page from anything else. */
+/** The maximum time for which a task blocks the page before it yields to the event loop. */
 const SLICE_MS = 8;
 const FIRST_SLICE_MS = 2;
-/** Items that are dealt with in a millisecond or two. */
+/** The number of items that can be processed in one or two milliseconds. */
 export const STEP_ITEMS = 16_384;
 
-/** Goes through a range, a part in each step. */
+/** Processes a range of indices in chunks, and yields between chunks. */
 export function* inParts(from: number, to: number, work: (from: number, to: number) => void): Steps {
   for (let at = from; at < to; at += STEP_ITEMS) {
     if (at > from) yield;
@@ -17,7 +17,7 @@ export function* inParts(from: number, to: number, work: (from: number, to: numb
   }
 }
 
-/** Does all of it now. */
+/** Runs a task to completion without pausing. */
 export function atOnce<Result>(steps: Steps<Result>): Result {
   for (;;) {
     const step = steps.next();
@@ -25,9 +25,10 @@ export function atOnce<Result>(steps: Steps<Result>): Result {
   }
 }
 
-/** Does it between whatever else the page has to do. */
+/** Runs a task in time slices, and yields to the event loop between them. */
 export async function betweenFrames<Result>(steps: Steps<Result>): Promise<Result> {
-  // The task that begins it has done other work, and so will the one that takes its result.
+  // The first slice is shorter because the caller has already used time in this event loop turn. The result of a long
+  // task is likewise delivered in a new turn, because the caller has more work to do.
   let untilMs = performance.now() + FIRST_SLICE_MS;
   for (let wasLong = false; ;) {
     const step = steps.next();
@@ -39,11 +40,15 @@ export async function betweenFrames<Result>(steps: Steps<Result>): Promise<Resul
   }
 }
 
-/** Work of which only the newest counts, as with a filter that is being typed. */
+/** Runs tasks of which only the latest matters, such as filtering while the user types. */
 export class NewestWork {
   #steps: Steps<unknown> | null = null;
 
-  /** Does it between frames, and ends what was under way. @param take not called where newer work came meanwhile */
+  /**
+   * Cancels the running task and runs a new one in time slices.
+   *
+   * @param onResult Receives the result, unless a newer task has started in the meantime.
+   */
   async run<Result>(steps: Steps<Result>, take: (result: Result) => void): Promise<void> {
     this.stop();
     this.#steps = steps;
@@ -57,7 +62,7 @@ export class NewestWork {
   }
 }
 
-/** Not by a timer, which waits 4 ms, and a second in a hidden page. */
+/** Waits for the next event loop turn. A timer is too slow: it waits 4 ms, or a second in a hidden page. */
 function nextTask(): Promise<void> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();

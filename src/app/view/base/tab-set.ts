@@ -1,35 +1,40 @@
 /**
- * Open nodes and views as tabs, and the way through them. Pure: each function takes a state and gives the next one.
- * A view stands where a path stands, by its name: names do not begin with a slash.
- * Must hold: a path has at most one tab; at most one node and one view are previews; the active path, if any, has a tab;
- * a tab with unsaved edits is never a preview, and never replaced.
+ * The open tabs and their navigation history. Each function is pure: it takes a state and returns the next one. A tab's
+ * `path` is either a znode path or the name of a view, which never starts with a slash.
+ *
+ * A path has at most one tab, and the active path always has one. At most one znode tab and one view tab are previews.
+ * A tab with unsaved edits is never a preview and is never replaced.
  */
 
 export interface Tab {
   readonly path: string;
-  /** Shown in italics; the next single click replaces it. */
+  /** Whether this is a preview tab, which is shown in italics and is replaced by the next single click. */
   readonly preview: boolean;
-  /** Has edits that are not saved. */
+  /** Whether the tab has unsaved edits. */
   readonly dirty: boolean;
 }
 
 export interface TabSet {
   readonly tabs: readonly Tab[];
   readonly active: string | null;
-  /** Paths visited, oldest first. */
+  /** The visited paths, oldest first. */
   readonly history: readonly string[];
-  /** Where in the history we are; -1 when it is empty. */
+  /** The current index in `history`, or -1 if the history is empty. */
   readonly at: number;
 }
 
-/** Whether what a tab shows is a view, and no node. */
+/** Returns whether a tab's path names a view rather than a znode. */
 export const isView = (path: string): boolean => !path.startsWith('/');
 
 export const HISTORY_MAX = 100;
 
 export const NO_TABS: TabSet = { tabs: [], active: null, history: [], at: -1 };
 
-/** Opens a path, or goes to its tab. @param keep not as a preview */
+/**
+ * Opens a tab for a path, or activates the existing one.
+ *
+ * @param pin True for a permanent tab, false for a preview tab.
+ */
 export function openTab(set: TabSet, path: string, keep: boolean): TabSet {
   return visited(shown(set, path, keep), path);
 }
@@ -55,12 +60,12 @@ function visited(set: TabSet, path: string): TabSet {
   return { ...set, history, at: history.length - 1 };
 }
 
-/** Makes a preview a lasting tab. */
+/** Turns a preview tab into a permanent tab. */
 export function keepTab(set: TabSet, path: string): TabSet {
   return { ...set, tabs: set.tabs.map((tab) => (tab.path === path ? { ...tab, preview: false } : tab)) };
 }
 
-/** Notes whether a tab has unsaved edits; one that has is no preview any more. */
+/** Sets whether a tab has unsaved edits. A preview tab with edits becomes permanent. */
 export function markDirty(set: TabSet, path: string, dirty: boolean): TabSet {
   const tab = set.tabs.find((entry) => entry.path === path);
   if (tab === undefined || tab.dirty === dirty) return set;
@@ -68,7 +73,7 @@ export function markDirty(set: TabSet, path: string, dirty: boolean): TabSet {
   return { ...set, tabs: set.tabs.map((entry) => (entry === tab ? next : entry)) };
 }
 
-/** Closes a tab; when it was the active one, its right neighbour is next, else its left one. */
+/** Closes a tab. If it was active, the tab to its right becomes active, or else the tab to its left. */
 export function closeTab(set: TabSet, path: string): TabSet {
   const at = set.tabs.findIndex((tab) => tab.path === path);
   if (at === -1) return set;
@@ -79,7 +84,11 @@ export function closeTab(set: TabSet, path: string): TabSet {
   return next === undefined ? closed : visited(closed, next.path);
 }
 
-/** Closes every tab but one and those with unsaved edits. @param path null closes that one too */
+/**
+ * Closes every tab except the given one and those with unsaved edits.
+ *
+ * @param path The tab to keep open, or null to keep only tabs with unsaved edits.
+ */
 export function closeOthers(set: TabSet, path: string | null): TabSet {
   const tabs = set.tabs.filter((tab) => tab.path === path || tab.dirty);
   if (tabs.some((tab) => tab.path === set.active)) return { ...set, tabs };
@@ -88,7 +97,7 @@ export function closeOthers(set: TabSet, path: string | null): TabSet {
   return next === undefined ? closed : visited(closed, next.path);
 }
 
-/** One step back (-1) or forward (1) in the history; a path whose tab was closed opens as a preview. */
+/** Goes one step back (-1) or forward (1) in the history. A path whose tab was closed reopens as a preview. */
 export function goInHistory(set: TabSet, step: -1 | 1): TabSet {
   const at = set.at + step;
   const path = set.history[at];
@@ -100,7 +109,10 @@ export function canGo(set: TabSet, step: -1 | 1): boolean {
   return set.history[set.at + step] !== undefined;
 }
 
-/** The tab beside the active one, around the ends; null without tabs. */
+/**
+ * Returns the path of the tab before (-1) or after (1) the active tab, wrapping around. Returns null if there are no
+ * tabs.
+ */
 export function neighbour(set: TabSet, step: -1 | 1): string | null {
   const { length } = set.tabs;
   if (length === 0) return null;

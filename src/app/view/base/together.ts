@@ -1,14 +1,14 @@
-/** Many nodes as one subject of work: the node above them all, and which below it. */
+/** Expresses several znodes as their closest common ancestor plus the paths relative to it. */
 
 import { isWithin, parentPath } from '../../../core/model/zpath.ts';
 
 export interface Together {
   readonly path: string;
-  /** Relative to `path`. */
+  /** The paths of the znodes, relative to `path`. */
   readonly only: readonly string[];
 }
 
-/** @param paths at least one, and never the root */
+/** @param paths At least one path. The root must not be among them. */
 export function together(paths: readonly string[]): Together {
   let above = parentPath(paths[0] ?? '') ?? '/';
   for (const path of paths) while (!isWithin(parentPath(path) ?? '/', above)) above = parentPath(above) ?? '/';

@@ -26,16 +26,21 @@ export interface ViewRow {
   /** The position among all views, in the view list, the panel and the View menu. */
   readonly order: number;
   readonly icon: Component;
-  /** In the panel below, or as a tab beside the nodes. */
+  /** Whether the view appears in the bottom panel or as a tab next to the znodes. */
   readonly place: 'panel' | 'tab';
   readonly component: Component;
-  /** Where each of its subjects has a tab: what shows one, given the `subject` too, and what that tab is called. */
+  /**
+   * For a view that opens one tab per subject: the component, which also receives a `subject` prop, and the tab's
+   * title.
+   */
   readonly each?: { readonly component: Component; readonly title: (connectionId: string, subject: string) => string };
   /** Keys that show it, written as in app-commands.ts; no command there may have them. */
   readonly keys?: readonly string[];
-  /** Whether there is something to show in it: until then it is left out above the tree, and can be opened all the same. */
+  /**
+   * Returns whether the view has content. If not, it is omitted from the list above the tree but can still be opened.
+   */
   readonly found?: (connectionId: string) => boolean;
-  /** Whether a connection has it; without this, each has. */
+  /** Returns whether the view is available for a connection. By default, it is available for all. */
   readonly when?: (connection: ConnectionState) => boolean;
 }
 
@@ -44,15 +49,15 @@ export interface View extends ViewRow {
   readonly command: `show${Capitalize<ViewName>}`;
 }
 
-/** A file has no session and no servers. */
+/** Returns false for a file source, which has no session and no servers. */
 export const hasServers = ({ source }: ConnectionState): boolean => source?.can.servers !== false;
 
 export const isDataDir = ({ source }: ConnectionState): boolean => source?.dataDir !== undefined;
 
-/** Shown where no tab is open. */
+/** The view that is shown when no tab is open. */
 export const HOME_VIEW: ViewName = 'overview';
 
-/** The command that shows a view. */
+/** Returns the ID of the command that opens a view, such as `showSearch`. */
 const showing = <Name extends ViewName>(view: Name): `show${Capitalize<Name>}` =>
   `show${view.charAt(0).toUpperCase()}${view.slice(1)}` as `show${Capitalize<Name>}`;
 
@@ -70,7 +75,10 @@ export function getView(name: ViewName): View {
   return view;
 }
 
-/** The views of a connection in their order, of one place or of all. */
+/**
+ * Returns the views that are available for a connection, in display order. Pass `place` to get only the panel views or
+ * only the tab views.
+ */
 export const viewsOf = (connection: ConnectionState | undefined, place?: ViewRow['place']): readonly View[] =>
   views.items.filter(
     (view) =>

@@ -1,4 +1,4 @@
-/** Whether anybody can see this window: what is asked for only to be looked at can wait while nobody can. */
+/** Tracks whether the window is visible, so that requests made only for display can pause while it is hidden. */
 
 import { readonly, ref, type Ref } from 'vue';
 
@@ -10,5 +10,5 @@ if (typeof document !== 'undefined') {
   });
 }
 
-/** False while the window is minimised, or its tab is behind another. */
+/** False while the window is minimized or its browser tab is in the background. */
 export const windowShown: Readonly<Ref<boolean>> = readonly(shown);

@@ -1,8 +1,10 @@
 <script setup lang="ts">
 /**
- * Bytes as a table of hex digits and characters, to read and to edit. `v-model` is the bytes; every edit gives new ones.
- * Keys: arrows, Home, End, page keys (with Shift: select); digits overwrite, or insert after Insert or Ctrl+I;
- * Delete, Backspace; Ctrl+A, C, X, V (as hex), Z, Y. Tab leaves it.
+ * A hex viewer and editor. `v-model` holds the bytes, and every edit produces a new array.
+ *
+ * The arrow keys, Home, End, Page Up and Page Down move the cursor, and select with Shift. Hex digits overwrite, and
+ * Insert or Ctrl+I toggles insert mode. Delete, Backspace and Ctrl+A, C, X, V, Z and Y work as usual, with hex text on
+ * the clipboard. Tab moves the focus out.
  */
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { useText } from '../i18n/use-text.ts';
@@ -16,7 +18,7 @@ const emit = defineEmits<{ cursor: [offset: number]; refused: [] }>();
 
 const ROW_PX = 20;
 const SPARE_ROWS = 8;
-/** Copying more than this as hex would hold the window up. */
+/** Copying more bytes than this as hex would freeze the window. */
 const COPY_BYTES_MAX = 1_000_000;
 
 const { t } = useText();
@@ -30,14 +32,14 @@ const hasFocus = ref<boolean>(false);
 const length = computed(() => state.value.bytes.length);
 const cursor = useHexCursor(() => length.value);
 
-/** One row more than the bytes need when they fill the last: there the next byte is typed. */
+/** When the last row is full, an extra row provides the position for typing the next byte. */
 const rowCount = computed(() => Math.floor(length.value / ROW_BYTES) + 1);
 const firstRow = computed(() => Math.max(0, Math.floor(top.value / ROW_PX) - SPARE_ROWS));
 const rows = computed(() => {
   const last = Math.min(rowCount.value, Math.ceil((top.value + height.value) / ROW_PX) + SPARE_ROWS);
   return Array.from({ length: Math.max(0, last - firstRow.value) }, (_, i) => (firstRow.value + i) * ROW_BYTES);
 });
-/** The places of a row: the bytes it has, and the place after the last byte. */
+/** Returns the cursor positions in a row: one for each byte, plus the position after the last byte of the value. */
 function placesOf(start: number): readonly number[] {
   const count = Math.min(ROW_BYTES, length.value - start + 1);
   return Array.from({ length: count }, (_, i) => start + i);
@@ -103,7 +105,8 @@ function onPaste(event: ClipboardEvent): void {
 }
 
 function onCommandKey(key: string, shift: boolean): boolean {
-  // The case says nothing about Shift: Caps Lock changes it, and macOS reports lower case while Command is held.
+  // The case of the letter does not indicate Shift: Caps Lock changes it, and macOS reports lower case while Command is
+  // held.
   const letter = key.toLowerCase();
   if (letter === 'z') step(!shift);
   else if (letter === 'y' && !shift) step(false);

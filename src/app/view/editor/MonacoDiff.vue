@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /**
- * Two texts side by side. `original` is shown; `v-model:modified` can be edited unless `readOnly`.
- * Long lines wrap, and the first change is brought into sight.
- * Changes are found in a worker, and for at most a moment: two huge texts are shown whole rather than waited for.
+ * A side-by-side diff of two texts. `original` is read-only, and `v-model:modified` is editable unless `readOnly` is
+ * set. Long lines wrap, and the first change is scrolled into view. The diff is computed in a worker with a time limit,
+ * after which very large texts are shown without it.
  */
 import { computed, onBeforeUnmount, shallowRef, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
@@ -21,7 +21,7 @@ const {
   original: string;
   language?: string | undefined;
   readOnly?: boolean | undefined;
-  /** One column instead of two. */
+  /** Shows the diff in one column instead of two. */
   inline?: boolean | undefined;
   originalLabel: string;
   modifiedLabel: string;
@@ -37,13 +37,15 @@ const instance = shallowRef<editor.IStandaloneDiffEditor | null>(null);
 let models: { original: editor.ITextModel; modified: editor.ITextModel } | null = null;
 let comparison: editor.IDiffEditorViewModel | null = null;
 let told = '';
-/** Text that comes from outside must not be reported back as an edit. */
+/** True while the text is replaced from the props, which must not be reported as an edit. */
 let isReplacing = false;
 const plainText = computed({
   get: () => modified.value.replaceAll('\r\n', '\n'),
   set: (typed) => (modified.value = restoreLineEndings(typed, modified.value)),
 });
-/** Texts came from outside, and their first change has not been shown yet. What is typed moves nothing. */
+/**
+ * True until the first change in newly supplied texts has been scrolled into view. Typing does not trigger scrolling.
+ */
 let unseen = true;
 
 const wrapping = (): 'on' | 'off' => (editorGuards(original).wrap && editorGuards(modified.value).wrap ? 'on' : 'off');
@@ -89,13 +91,13 @@ function create(): void {
     ignoreTrimWhitespace: false,
     hideUnchangedRegions: { enabled: affordable },
     diffWordWrap: wrapping(),
-    // The left side always has one: with it on both, they wrap alike.
+    // The left side always has a glyph margin. Enabling it on both sides makes them wrap at the same column.
     glyphMargin: true,
     folding: false,
-    // It stands in dialogs, where Escape closes them: Tab is the way out.
+    // This editor is used in dialogs, which Escape closes, so Tab must move the focus out.
     tabFocusMode: true,
   });
-  // Monaco turns the left side's wrapping off for one column, and leaves it off when there are two again.
+  // Monaco disables wrapping on the left side in one-column mode, and does not enable it again in two-column mode.
   made.getOriginalEditor().onDidLayoutChange(() => {
     if (!inline && (host.value?.clientWidth ?? 0) > ONE_COLUMN_PX_MAX)
       made.getOriginalEditor().updateOptions({ wordWrapOverride2: 'inherit' });
@@ -129,7 +131,7 @@ watch(
 onBeforeUnmount(() => {
   instance.value?.setModel(null);
   instance.value?.dispose();
-  // The editor does not end a comparison that is under way, which would complain when its texts go.
+  // Disposing the editor does not cancel a running diff, which would report an error once its models are disposed.
   comparison?.dispose();
   models?.original.dispose();
   models?.modified.dispose();

@@ -1,8 +1,11 @@
 <script setup lang="ts">
 /**
- * One text in Monaco. `v-model` is the text with its line endings as they are: all \n or all \r\n (anything else the
- * editor would change, so it must come `readOnly`). Large texts are told at most five times a second: call `flush`
- * before using the text, or `settleEdits`. Must hold: mounting, theming and language changes never change the text.
+ * A Monaco text editor. `v-model` holds the text with its original line endings, which must be all \n or all \r\n.
+ * Monaco would change any other mix, so such text must be `readOnly`. Mounting, theme changes and language changes
+ * never modify the text.
+ *
+ * Edits to a large text are emitted at most five times per second, so call `flush` or `flushPendingEdits` before using
+ * the text.
  */
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
@@ -26,12 +29,12 @@ const {
   language?: string | undefined;
   readOnly?: boolean | undefined;
   wrap?: boolean | undefined;
-  /** Spoken. */
+  /** The accessible name for screen readers. */
   label: string;
   placeholder?: string | undefined;
-  /** Underlined; line and column from 1. */
+  /** A problem to underline. The line and column are 1-based. */
   problem?: { readonly line: number; readonly column: number; readonly text: string } | null | undefined;
-  /** Shown when somebody types into a read-only editor. */
+  /** The message shown when the user types into a read-only editor. */
   readOnlyReason?: string | undefined;
 }>();
 const text = defineModel<string>({ required: true });
@@ -43,7 +46,7 @@ const emit = defineEmits<{
 
 const TOLD_AT_ONCE_UNITS = 200_000;
 const TOLD_EVERY_MS = 200;
-/** Shown as plain text until the editor is there. */
+/** The number of characters that are shown as plain text while Monaco loads. */
 const EARLY_UNITS_MAX = 8_000;
 
 const firstGuards = () => editorGuards(text.value);
@@ -53,7 +56,10 @@ const leaving = ref<boolean>(false);
 const host = useTemplateRef<HTMLDivElement>('host');
 const { monaco, failed } = useMonaco();
 const instance = shallowRef<editor.IStandaloneCodeEditor | null>(null);
-/** What the editor can afford; judged when a text is put in, not at every key. */
+/**
+ * The editor features that are fast enough for this text. They are determined when the text is replaced, not on every
+ * keystroke.
+ */
 const guards = ref<ReturnType<typeof editorGuards>>(firstGuards());
 const effectiveLanguage = computed(() => (guards.value.language ? language : 'plaintext'));
 const effectiveWrap = computed(() => wrap && guards.value.wrap);
@@ -80,12 +86,12 @@ function changed(): void {
   else timer ??= setTimeout(tell, TOLD_EVERY_MS);
 }
 
-/** Puts another text in. As an edit that can be undone where the text is not too large for that. */
+/** Replaces the text. The replacement can be undone, unless the text is large. */
 function put(next: string): void {
   const model = instance.value?.getModel();
   if (!monaco.value || !model) return;
   guards.value = editorGuards(next);
-  // What is put in must not come back as typed: an empty text stands for null as well.
+  // The replacement must not be emitted as a user edit, because an empty text can also represent null data.
   putting = true;
   const eol = next.includes('\r\n')
     ? monaco.value.editor.EndOfLineSequence.CRLF
@@ -109,7 +115,7 @@ function create(): void {
   if (!monaco.value || !host.value || instance.value) return;
   guards.value = editorGuards(text.value);
   const model = monaco.value.editor.createModel(protectLeadingMark(text.value), effectiveLanguage.value);
-  // On Windows Monaco would break the lines of a one-line text with \r\n.
+  // On Windows, Monaco would otherwise use \r\n for new lines in a text that has no line breaks yet.
   if (!text.value.includes('\r\n')) model.setEOL(monaco.value.editor.EndOfLineSequence.LF);
   model.updateOptions({ tabSize: 2 });
   const made = monaco.value.editor.create(host.value, {
@@ -135,7 +141,7 @@ function create(): void {
     leaving.value = state === 'leaving';
     emit('keyboard', state);
   });
-  // The editor's own field is not ours to draw.
+  // Monaco renders the text field itself, so the attribute has to be set through the DOM.
   host.value.querySelector('[role=textbox]')?.setAttribute('aria-describedby', wayOut);
   instance.value = made;
   emit('ready');
@@ -191,7 +197,7 @@ defineExpose({
     instance.value?.focus();
     void nextTick(() => instance.value?.getAction('actions.find')?.run());
   },
-  /** Tells the text now, if it was not told yet. */
+  /** Emits a pending edit immediately. */
   flush,
   goTo: (line: number, column: number) => {
     instance.value?.setPosition({ lineNumber: line, column });
@@ -235,7 +241,10 @@ defineExpose({
   inset: 0;
 }
 
-/* Why nothing can be typed stands below the line: above the first one it would cover the tools that it speaks of. */
+/*
+ * Move the read-only message below the cursor's line. Above the first line, it would cover the toolbar buttons that it
+ * mentions.
+ */
 .surface :deep(.monaco-editor-overlaymessage) {
   font-family: var(--font-ui);
   translate: 0 48px;

@@ -1,10 +1,10 @@
-/** Monaco's options for node data: quiet, exact, and able to open anything. */
+/** Monaco options for znode data: no suggestions, no automatic edits, and support for very large values. */
 
 import type { editor } from 'monaco-editor/editor';
 import { MONACO_THEME } from './monaco-theme.ts';
 import { tokenValue } from '../theme/theme.ts';
 
-/** What all our editors share. */
+/** Returns the options that every Monaco editor in the app uses. */
 export function sharedOptions(): editor.IEditorOptions & editor.IGlobalEditorOptions {
   return {
     theme: MONACO_THEME,
@@ -25,7 +25,7 @@ export function sharedOptions(): editor.IEditorOptions & editor.IGlobalEditorOpt
     renderLineHighlightOnlyWhenFocus: true,
     renderWhitespace: 'selection',
     renderControlCharacters: true,
-    // Asking about or removing unusual line terminators would change data that nobody edited.
+    // Removing unusual line terminators, or offering to, would change data that the user did not edit.
     unusualLineTerminators: 'off',
     unicodeHighlight: { ambiguousCharacters: false, invisibleCharacters: true },
     trimAutoWhitespace: false,
@@ -40,7 +40,7 @@ export function sharedOptions(): editor.IEditorOptions & editor.IGlobalEditorOpt
     largeFileOptimizations: true,
     maxTokenizationLineLength: 20_000,
     stopRenderingLineAfter: 10_000,
-    // Widgets at the body would lie below dialogs.
+    // Widgets attached to the document body would appear behind dialogs.
     fixedOverflowWidgets: false,
   };
 }

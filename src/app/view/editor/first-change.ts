@@ -1,10 +1,13 @@
-/** Where to look first in a difference. */
+/** Finds the position to scroll to when a diff is opened. */
 
 import type { editor, IPosition } from 'monaco-editor/editor';
 
 type Side = Pick<editor.ITextModel, 'getValueInRange'>;
 
-/** On the modified side: the first change of more than blanks, else the first of any kind; null where there is none. */
+/**
+ * Returns the position of the first non-whitespace change on the modified side, or else of the first whitespace change.
+ * Returns null if there are no changes.
+ */
 export function firstChange(
   changes: readonly editor.ILineChange[],
   { original, modified }: { readonly original: Side; readonly modified: Side },
@@ -33,7 +36,7 @@ export function firstChange(
     );
   let blanks: IPosition | null = null;
   for (const { charChanges, modifiedStartLineNumber } of changes) {
-    // Whole lines came or went.
+    // Whole lines were added or removed.
     if (charChanges === undefined) return { lineNumber: Math.max(1, modifiedStartLineNumber), column: 1 };
     for (const each of charChanges) {
       const at = { lineNumber: each.modifiedStartLineNumber, column: each.modifiedStartColumn };

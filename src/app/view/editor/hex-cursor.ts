@@ -1,9 +1,9 @@
-/** Where the hex view's cursor is, and what is selected. In: the number of bytes. The place after the last byte is one too. */
+/** The cursor and selection of the hex editor. The position after the last byte is a valid cursor position. */
 
 import { computed, ref, type ComputedRef, type Ref } from 'vue';
 import { ROW_BYTES } from './value/hex-text.ts';
 
-/** Nothing to speak while the view has no focus. */
+/** The screen reader text while the hex editor does not have focus. */
 export const NO_SELECTION = '';
 
 export interface HexSelection {
@@ -13,13 +13,18 @@ export interface HexSelection {
 
 export interface HexCursor {
   readonly at: Ref<number>;
-  /** The low digit of the byte is next. */
+  /** Whether the next typed digit sets the low nibble of the byte. */
   readonly low: Ref<boolean>;
-  /** What is selected; one byte, the one under the cursor, where nothing else is. */
+  /** The selected bytes. Without a range selection, this is the byte under the cursor. */
   readonly selection: ComputedRef<HexSelection>;
   moveTo(at: number, extend: boolean): void;
   selectAll(): void;
-  /** Moves by a key's name. @param pageRows rows that a page key goes. @returns false for a key that moves nothing */
+  /**
+   * Moves the cursor for a navigation key.
+   *
+   * @param pageRows The number of rows that Page Up and Page Down move.
+   * @returns False if the key is not a navigation key.
+   */
   move(key: string, extend: boolean, pageRows: number): boolean;
 }
 

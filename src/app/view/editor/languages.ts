@@ -1,7 +1,7 @@
 /**
- * Languages of our own for the editor: colours and brackets, no more. Monaco's JSON service is left out on purpose: it
- * brings a second worker and every feature of the editor with it, and what it checks is checked here already
- * (value/json-text.ts). Its `ini` takes digits inside the keys of Java properties for numbers.
+ * Minimal Monaco languages that provide only syntax highlighting and bracket matching. Monaco's JSON service is not
+ * used, because it pulls in a second worker and every editor feature, and the app already validates JSON. Monaco's
+ * `ini` language is not used, because it highlights digits in Java property keys as numbers.
  */
 
 import type { Monaco } from './monaco-type.ts';
@@ -31,7 +31,7 @@ export function registerJson(monaco: Monaco): void {
   });
 }
 
-/** Java's properties files: a key ends at the first `=`, `:` or space; `#` and `!` begin comments. */
+/** Registers the Java properties format. A key ends at the first `=`, `:` or space, and `#` and `!` start comments. */
 export function registerProperties(monaco: Monaco): void {
   monaco.languages.register({ id: 'properties' });
   monaco.languages.setLanguageConfiguration('properties', { comments: { lineComment: '#' } });

@@ -1,4 +1,7 @@
-/** Loads the editor once, when the first one is shown, with its own texts in the language in force then. */
+/**
+ * Loads Monaco once, when the first editor is shown. Monaco's own messages use the UI language that is active at that
+ * time.
+ */
 
 import { shallowRef, type ShallowRef } from 'vue';
 import { useText } from '../i18n/use-text.ts';
@@ -8,7 +11,7 @@ import { followTheme } from './monaco-theme.ts';
 
 let loading: Promise<Monaco> | null = null;
 
-/** @throws TypeError when the files cannot be loaded; the next call tries again */
+/** @throws TypeError if Monaco's files cannot be loaded. The next call tries again. */
 export function loadMonaco(): Promise<Monaco> {
   loading ??= load().catch((error: unknown) => {
     loading = null;
@@ -19,7 +22,7 @@ export function loadMonaco(): Promise<Monaco> {
 
 async function load(): Promise<Monaco> {
   if (useText().language.value === 'zh-CN') await import('monaco-editor/nls/lang/zh-cn');
-  // It measures letters once: the font has to be there by then.
+  // Monaco measures character widths only once, so the font must be loaded first.
   const font = document.fonts.load(`13px ${tokenValue('--font-mono')}`).catch(() => undefined);
   const { monaco, translateContextMenu } = await import('./monaco-setup.ts');
   await font;
@@ -28,7 +31,10 @@ async function load(): Promise<Monaco> {
   return monaco;
 }
 
-/** Monaco when it is there; `failed` when it could not be loaded, for a plain text field in its place. */
+/**
+ * Provides Monaco once it has loaded. If loading fails, `failed` becomes true and the caller should show a plain text
+ * field.
+ */
 export function useMonaco(): { readonly monaco: ShallowRef<Monaco | null>; readonly failed: ShallowRef<boolean> } {
   const monaco = shallowRef<Monaco | null>(null);
   const failed = shallowRef(false);

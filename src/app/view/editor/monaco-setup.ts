@@ -1,7 +1,7 @@
 /**
- * Monaco with the languages and features that node data needs, and no others: this is the largest part of the view,
- * loaded when the first editor is shown (load-monaco.ts). Its worker is a file of our own, as `worker-src 'self'` wants.
- * Every feature must be imported here: one that comes after the first editor was made finds its services closed.
+ * Sets up Monaco with only the languages and features that znode data needs. This is the largest part of the UI bundle,
+ * so it is loaded when the first editor is shown. The worker is served from the app's origin, as `worker-src 'self'`
+ * requires. Import every feature here: a feature cannot register its services after the first editor has been created.
  */
 
 import * as monaco from 'monaco-editor/editor';

@@ -1,4 +1,4 @@
-/** The editor's colours, from the design tokens; they follow the app's light and dark. */
+/** The Monaco theme, built from the app's design tokens. It follows the app's light or dark mode. */
 
 import { nextTick, watch } from 'vue';
 import { themeInForce, type ThemeName } from '../theme/theme.ts';
@@ -6,9 +6,9 @@ import type { Monaco } from './monaco-type.ts';
 
 export const MONACO_THEME = 'zooscope';
 
-/** Which token paints which part of the editor; after a slash, how opaque it is, in two hex digits. */
+/** The design token for each Monaco colour. An optional suffix after a slash gives the opacity as two hex digits. */
 const PARTS: Readonly<Record<string, string>> = {
-  // Brackets in the colours of their level say nothing in data that is laid out.
+  // Colouring brackets by nesting level adds nothing when the data is already indented.
   'editorBracketHighlight.foreground1': '--text-muted',
   'editorBracketHighlight.foreground2': '--text-muted',
   'editorBracketHighlight.foreground3': '--text-muted',
@@ -65,16 +65,19 @@ interface SyntaxColours {
   readonly quiet: string;
 }
 
-/** Five colours, each readable on the sheet (4.5:1 and more). Keys stand out most: configuration is read by its keys. */
+/**
+ * The syntax colours. Each has a contrast of at least 4.5:1 with the editor background. Keys stand out most, because
+ * users scan configuration by key.
+ */
 const SYNTAX: Readonly<Record<ThemeName, SyntaxColours>> = {
   light: { key: '0b5394', string: '1a6b3c', number: '9a4b00', keyword: '8a2a86', quiet: '66707b' },
   dark: { key: '8fc1f5', string: '93d1a3', number: 'e8b37a', keyword: 'd9a1dd', quiet: '8d97a3' },
 };
 
-/** Defines the theme now and again whenever the app's theme changes. */
+/** Defines the Monaco theme, and redefines it whenever the app's theme changes. */
 export function followTheme(monaco: Monaco): void {
   define(monaco, themeInForce.value);
-  // The tokens have their new values only when the document has its new attribute.
+  // The design tokens get their new values only after the document's theme attribute has been updated.
   watch(themeInForce, (name) => void nextTick(() => define(monaco, name)));
 }
 
@@ -83,7 +86,7 @@ function define(monaco: Monaco, name: ThemeName): void {
   const painter = createPainter();
   monaco.editor.defineTheme(MONACO_THEME, {
     base: name === 'dark' ? 'vs-dark' : 'vs',
-    // Monaco's own rules are more specific than ours in places and would win.
+    // Some of Monaco's built-in rules are more specific than these and would override them.
     inherit: false,
     rules: [
       { token: '', foreground: painter.hex('--text').slice(1, 7) },
@@ -107,17 +110,21 @@ function define(monaco: Monaco, name: ThemeName): void {
   monaco.editor.setTheme(MONACO_THEME);
 }
 
-/** Turns tokens, which may be any CSS colour, into the hex digits that Monaco wants, by painting one pixel. */
+/**
+ * Converts design tokens, which can be any CSS colour, to the hex format that Monaco needs. The conversion paints one
+ * pixel on a canvas.
+ */
 function createPainter(): { hex(token: string): string } {
   const probe = document.createElement('span');
-  // Where less motion is wished, base.css gives everything a very short transition: colours would be read too early.
+  // With `prefers-reduced-motion`, base.css gives every element a very short transition, so the colour would be read
+  // before it has changed.
   probe.style.transitionProperty = 'none';
   document.body.append(probe);
   const canvas = document.createElement('canvas');
   canvas.width = 1;
   canvas.height = 1;
   const context = canvas.getContext('2d', { willReadFrequently: true });
-  // The probe is taken away at once after the last question of this turn.
+  // Remove the probe element as soon as the caller's synchronous lookups are done.
   queueMicrotask(() => probe.remove());
   return {
     hex(part) {

@@ -1,2 +1,5 @@
-/** The editor as a value, for what gets it handed in: nobody but load-monaco.ts imports the editor itself. */
+/**
+ * The type of the Monaco module, for code that receives Monaco as an argument. Only the lazy loader may import Monaco
+ * itself.
+ */
 export type Monaco = typeof import('monaco-editor/editor');

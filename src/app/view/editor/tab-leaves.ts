@@ -1,16 +1,19 @@
 /**
- * Tab types a tab in an editor, so the keyboard needs another way out: Escape, then Tab or Shift+Tab.
- * Any other key, a click and leaving end that again.
+ * Lets keyboard users leave the editor, where Tab normally inserts a tab character. After Escape, Tab or Shift+Tab
+ * moves the focus. Any other key, a click or a loss of focus restores the normal behaviour.
  */
 
 import type { editor } from 'monaco-editor/editor';
 
-/** `typing`: the keyboard brought the focus here. `leaving`: Escape was pressed, and Tab leaves. */
+/**
+ * The keyboard state of an editor. `away` means that the editor has lost focus, `typing` that it was focused with the
+ * keyboard, and `leaving` that Escape was pressed, so Tab now moves the focus.
+ */
 export type KeyboardState = 'away' | 'typing' | 'leaving';
 
 const KEEPS_LEAVING: ReadonlySet<string> = new Set(['Escape', 'Tab', 'Shift']);
 
-/** @param host the element around the editor */
+/** @param host The element that contains the editor. */
 export function letTabLeave(
   made: editor.IStandaloneCodeEditor,
   host: HTMLElement,

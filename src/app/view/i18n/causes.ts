@@ -1,7 +1,7 @@
 /**
- * Technical causes in the person's language. In: a clause as the client, the system's sockets or the app's services say
- * it, in English, for logs and scripts as well. Out: the same in the language in force. A clause may hold another
- * one ("host:2181: connection refused"), and what is not known stays as it came.
+ * Translates low-level error messages for the UI. The client, the sockets and the services report errors in English,
+ * because logs and scripts use them too. A message can contain another one, as in "host:2181: connection refused".
+ * Unknown text is left unchanged.
  */
 
 import type { Language } from './i18n.ts';
@@ -16,15 +16,18 @@ interface Rule {
 
 const TABLES: Partial<Record<Language, Causes>> = { 'zh-CN': zhCauses };
 const compiled = new Map<Causes, readonly Rule[]>();
-/** What stands before a colon says where: a server, a file, a way. */
+/** Matches a message that starts with a location and a colon. The location is a server, a file or an SSH host. */
 const WHERE = /^(SSH to \S+|\S+): (.+)$/s;
-/** More about it, or a code of the system. */
+/** Matches a message that ends with a detail or a system error code in parentheses. */
 const ASIDE = /^(.+) \(([^()]+)\)$/s;
-/** What else is filled in is a name. */
+/**
+ * The placeholders whose values are messages that need translating too. Other placeholders hold names, which are left
+ * unchanged.
+ */
 const CLAUSES: ReadonlySet<string> = new Set(['cause', 'why', 'whose', 'kind', 'state']);
-/** Several clauses with commas between them. */
+/** The placeholder that holds a comma-separated list of messages. */
 const LIST = 'causes';
-/** Clauses within clauses go no deeper; a text that long is no clause. */
+/** The limit on nested messages. Text that exceeds the size limits below is not translated either. */
 const DEPTH_MAX = 4;
 const UNITS_MAX = 2_000;
 const LINES_MAX = 50;
@@ -53,7 +56,7 @@ function rulesOf(table: Causes): readonly Rule[] {
   return rules;
 }
 
-/** @returns null where nothing of it is known */
+/** Returns the translated message, or null if no part of it is known. */
 function translate(clause: string, table: Causes, depth = 0): string | null {
   if (depth > DEPTH_MAX) return null;
   const within = (part: string): string | null => translate(part, table, depth + 1);
@@ -81,12 +84,12 @@ function translate(clause: string, table: Causes, depth = 0): string | null {
   return translated.some((part) => part !== null) ? parts.map((part, at) => translated[at] ?? part).join('；') : null;
 }
 
-/** The clause in a language; in English as it came. */
+/** Translates an English error message. English, and text without a translation, are returned unchanged. */
 export function causeIn(language: Language, clause: string): string {
   const table = TABLES[language];
   if (table === undefined) return clause;
   const known = (text: string): string | null => (text.length > UNITS_MAX ? null : translate(text, table));
-  // A list has a clause in each line.
+  // A multi-line message may be a list with one message per line.
   const lines = clause.split('\n');
   const each = lines.length > 1 && lines.length <= LINES_MAX ? lines.map(known) : [null];
   return each.includes(null) ? (known(clause) ?? clause) : each.join('\n');

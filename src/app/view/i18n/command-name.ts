@@ -6,19 +6,19 @@ import type { MessageKey } from './i18n.ts';
 
 export type { ViewName } from '../base/views.ts';
 
-/** A row of base/commands.ts, or a view to be shown. */
+/** The ID of any command: an entry in `COMMANDS`, or a generated command that opens a view. */
 export type CommandId = RegisteredCommandId | View['command'];
 
-/** The tab of a view; behind a colon stands its subject, where a view has a tab for each. */
+/** The ID of a view's tab. A view that opens one tab per subject uses the form `name:subject`. */
 export type ViewTab = ViewName | `${ViewName}:${string}`;
 
-/** The view that a tab shows, and its subject; empty where it has none. */
+/** Splits a tab ID into the view name and the subject. The subject is empty if the tab has none. */
 export function viewOfTab(tab: string): { readonly name: ViewName; readonly subject: string } {
   const [name, ...rest] = tab.split(':');
   return { name: name as ViewName, subject: rest.join(':') };
 }
 
-/** The message with a command's name. */
+/** Returns the message key of a command's label. */
 export function nameOfCommand(id: CommandId): MessageKey {
   const title = commandRow(id)?.title ?? viewsOf(undefined).find(({ command }) => command === id)?.commandTitle;
   if (title === undefined) throw new Error(`The command "${id}" is declared but not registered. Call registerCommand.`);

@@ -1,6 +1,6 @@
 /**
- * The languages and the one in force. vue-i18n interprets messages (no code generation), so that the page's
- * content security policy can forbid `eval`.
+ * The supported languages and the active one. vue-i18n interprets messages instead of generating code, so that the
+ * page's content security policy can forbid `eval`.
  */
 
 import { ref } from 'vue';
@@ -12,7 +12,7 @@ export const LANGUAGES = ['en', 'zh-CN'] as const;
 export type Language = (typeof LANGUAGES)[number];
 export type LanguageChoice = Language | 'system';
 
-/** Every key of the messages, so that a wrong one does not compile. */
+/** The union of all message keys, which makes a wrong key a compile error. */
 export type MessageKey = KeysOf<Messages>;
 
 export const i18n = createI18n({
@@ -26,7 +26,7 @@ export const i18n = createI18n({
 
 const choice = ref<LanguageChoice>('system');
 
-/** The language that a list of preferred ones asks for: Chinese where it comes before English. */
+/** Returns the first supported language in a list of preferred language tags. The default is English. */
 export function languageFor(preferred: readonly string[]): Language {
   for (const tag of preferred) {
     if (/^zh\b/i.test(tag)) return 'zh-CN';
@@ -35,7 +35,7 @@ export function languageFor(preferred: readonly string[]): Language {
   return 'en';
 }
 
-/** Puts a language in force, here and on the document. */
+/** Activates a language for vue-i18n and sets the document's `lang` attribute. */
 export function applyLanguage(next: LanguageChoice): void {
   choice.value = next;
   const language = next === 'system' ? languageFor(navigator.languages) : next;

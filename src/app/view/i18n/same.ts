@@ -1,12 +1,12 @@
-/** Types that hold the languages together. */
+/** Types that keep the translations consistent with the English messages. */
 
-/** The same keys all the way down, with texts for texts. */
+/** A translation of the messages `T`. It has the same nested keys, with any string for each message. */
 export type Same<T> = { readonly [K in keyof T]: T[K] extends string ? string : Same<T[K]> };
 
-/** Technical causes: by the English clause, with `{name}` for what differs. */
+/** Translations of low-level error messages, keyed by the English text. `{name}` marks a variable part. */
 export type Causes = Readonly<Record<string, string>>;
 
-/** Every key that leads to a text, joined with dots. */
+/** The dotted key of every message in `T`. */
 export type KeysOf<T> = {
   [K in keyof T & string]: T[K] extends string ? K : `${K}.${KeysOf<T[K]>}`;
 }[keyof T & string];

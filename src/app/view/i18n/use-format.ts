@@ -1,28 +1,31 @@
-/** Numbers, sizes, times and spans in the language in force. */
+/** Formats numbers, sizes, times and durations in the active language. */
 
 import { computed, type ComputedRef } from 'vue';
 import { useText } from './use-text.ts';
 
 export interface Format {
-  /** 12,345 */
+  /** Formats a number with digit grouping, as in `12,345`. */
   readonly number: (value: number | bigint) => string;
-  /** 0.5 as 50% */
+  /** Formats a fraction as a percentage, so that 0.5 becomes `50%`. */
   readonly percent: (share: number) => string;
-  /** 1,023 B, 1.4 kB, 12 MB; powers of ten. */
+  /** Formats a size in decimal units, as in `999 B`, `1.4 kB` or `12 MB`. */
   readonly bytes: (value: number) => string;
-  /** 850 µs, 4 ms, 1.2 s, 3 min */
+  /** Formats a measured duration, as in `850 µs`, `4 ms`, `1.2 s` or `3 min`. */
   readonly duration: (ms: number) => string;
-  /** How long something has been so, without more detail than anybody reads: 37 s, 6 min, 2 h 14 min, 11 d */
+  /** Formats an elapsed time with coarse precision, as in `37 s`, `6 min`, `2 h 14 min` or `11 d`. */
   readonly span: (ms: number) => string;
-  /** 14:03:27 */
+  /** Formats a time of day, as in `14:03:27`. */
   readonly time: (atMs: number) => string;
-  /** 21 Nov 2026 */
+  /** Formats a date, as in `21 Nov 2026`. */
   readonly date: (atMs: number) => string;
-  /** 21 Nov 2026, 14:03:27 */
+  /** Formats a date and time, as in `21 Nov 2026, 14:03:27`. */
   readonly dateTime: (atMs: number) => string;
-  /** For narrow lists: 14:03 today, else 21 Nov, 14:03; with the year when it is another one. */
+  /**
+   * Formats a timestamp for narrow columns: `14:03` for today, `21 Nov, 14:03` for this year, and the full date for
+   * other years.
+   */
   readonly shortTime: (atMs: number, nowMs: number) => string;
-  /** 3 minutes ago */
+  /** Formats a relative time, as in `3 minutes ago`. */
   readonly ago: (atMs: number, nowMs: number) => string;
 }
 
@@ -41,7 +44,10 @@ const numbers = computed(() => ({
   plain: new Intl.NumberFormat(language.value),
   short: new Intl.NumberFormat(language.value, { maximumSignificantDigits: 3 }),
 }));
-/** Apart, since the first of them loads the time zones, for which the start need not wait. */
+/**
+ * The date formatters are created separately and lazily, because the first one loads the time zone data, which would
+ * delay start-up.
+ */
 const times = computed(() => ({
   time: new Intl.DateTimeFormat(language.value, {
     hour: '2-digit',
@@ -121,12 +127,15 @@ const format: Format = {
   ago,
 };
 
-/** The formats; reactive to a change of language wherever they are used in a template or computed. */
+/** Returns the formatters. A template or computed value that uses them updates when the language changes. */
 export function useFormat(): Format {
   return format;
 }
 
-/** The language's own collation is too slow for many rows: sort those by code unit, and short lists with this. */
+/**
+ * The collator for the active language. Use it only for short lists: it is too slow for many rows, which should be
+ * sorted by code unit.
+ */
 export const collator: ComputedRef<Intl.Collator> = computed(
   () => new Intl.Collator(language.value, { numeric: true }),
 );

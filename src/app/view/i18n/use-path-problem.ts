@@ -1,9 +1,9 @@
-/** Why a path is refused, in the language in force. */
+/** Explains in the active language why a znode path is invalid. */
 
 import { pathFault } from '../../../core/model/zpath.ts';
 import { useText } from './use-text.ts';
 
-/** @returns one clause for a path, or null when it is valid; the rules are those of model/zpath.ts */
+/** Returns a function that gives the reason why a path is invalid, or null for a valid path. */
 export function usePathProblem(): (path: string) => string | null {
   const { t } = useText();
   return (path) => {

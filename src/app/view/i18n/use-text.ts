@@ -1,4 +1,4 @@
-/** Messages and formats for components: `const { t } = useText()`. */
+/** Gives components access to translated messages: `const { t } = useText()`. */
 
 import { computed, type ComputedRef } from 'vue';
 import { harmless, visible } from '../../../core/model/visible-text.ts';
@@ -8,13 +8,13 @@ import { i18n, type Language, type MessageKey } from './i18n.ts';
 export type TextParams = Readonly<Record<string, string | number>>;
 
 export interface Text {
-  /** The message in the language in force; `{name}` stands for `params.name`. */
+  /** Returns a message in the active language. `{name}` is replaced with `params.name`. */
   readonly t: (key: MessageKey, params?: TextParams) => string;
-  /** The same with a count: picks the plural form, and shows `{n}` with group separators. */
+  /** Like `t`, but selects the plural form for `n`, and formats `{n}` with digit grouping. */
   readonly count: (key: MessageKey, n: number, params?: TextParams) => string;
-  /** A message by a key made at run time, or undefined when there is none. */
+  /** Returns the message for a key that is built at run time, or undefined if the key does not exist. */
   readonly any: (key: string, params?: TextParams) => string | undefined;
-  /** A technical cause that comes in English, as far as it is known in the language in force. */
+  /** Translates a low-level English error message, as far as a translation exists. */
   readonly cause: (clause: string) => string;
   readonly language: ComputedRef<Language>;
 }
@@ -22,7 +22,10 @@ export interface Text {
 const { global } = i18n;
 const language = computed<Language>(() => global.locale.value);
 
-/** What a message calls a path is shown as paths are; other text of others is kept from turning the words around it. */
+/**
+ * Escapes untrusted parameters, so that control and bidirectional characters cannot alter the surrounding message. A
+ * `path` parameter is escaped like every other displayed path.
+ */
 const safe = (params: TextParams): TextParams =>
   Object.fromEntries(
     Object.entries(params).map(([name, value]) => [
@@ -40,7 +43,7 @@ const text: Text = {
   language,
 };
 
-/** The messages; reactive to a change of language wherever it is used in a template or computed. */
+/** Returns the translation functions. A template or computed value that uses them updates when the language changes. */
 export function useText(): Text {
   return text;
 }

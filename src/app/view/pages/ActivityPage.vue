@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Jobs on many nodes, running and ended, and the history of what was overwritten and deleted. */
+/** The page that lists running and finished jobs, and the history of changes that can be undone. */
 import { History, ListChecks } from '@lucide/vue';
 import { computed, watchEffect } from 'vue';
 import EmptyState from '../components/base/EmptyState.vue';

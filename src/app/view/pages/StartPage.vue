@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The first page: saved connections, and servers on this machine. */
+/** The start page, which lists the saved connections and the local servers. */
 import { FolderOpen, Plus } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { Profile } from '../../contract/connections.ts';
@@ -34,11 +34,11 @@ const connections = useConnectionsStore();
 const search = ref<string>('');
 const busyId = ref<string | null>(null);
 const openIds = computed(() => new Set(connections.list.map(({ profileId }) => profileId)));
-/** Local servers have their own list. */
+/** The saved connections, excluding those of local servers, which have their own list. */
 const saved = computed(() => store.profiles.filter(({ labId }) => labId === null));
 const sectionRefs = startSections.items.map((useSection) => useSection());
 const sections = computed(() => sectionRefs.map(({ value }) => value));
-/** The very first time: one question, asked once. */
+/** True when there are no connections and no local servers. The page then offers all the ways to start in one place. */
 const nothing = computed(
   () =>
     store.loaded &&
@@ -71,7 +71,7 @@ async function open(profile: Profile): Promise<void> {
   }
 }
 
-/** A copy has no secrets: they are not read back from where they are kept. */
+/** The copy has no secrets, because the UI cannot read stored secrets. */
 function duplicate(profile: Profile): void {
   const draft = draftOf(profile);
   const auth = draft.auth.map((entry) => ({ ...entry, id: null }));

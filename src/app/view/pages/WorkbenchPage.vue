@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One open connection or file: its tree, its nodes, and what a connection has besides: panels, and the state of its session. */
+/**
+ * The page for one open connection or file, with its tree and tabs. A live connection also has the bottom panel and the
+ * session status.
+ */
 import { computed, shallowRef, watch } from 'vue';
 import type { ConnectionState } from '../../contract/connections.ts';
 import SlotOutlet from '../components/base/SlotOutlet.vue';
@@ -40,7 +43,10 @@ const tree = useTreeStore();
 const endSession = useEndSession();
 
 const desk = computed(() => workbench.desk(connectionId));
-/** The last known state, also while the page is on its way out. */
+/**
+ * The last known connection state. It is retained after the connection closes, because the page still renders until it
+ * is unmounted.
+ */
 const connection = shallowRef<ConnectionState | undefined>(connections.byId.get(connectionId));
 watch(
   () => connections.byId.get(connectionId),
@@ -49,10 +55,12 @@ watch(
   },
 );
 
-/** Nothing of it was ever seen: the middle says why. */
+/** True if the connection has never succeeded. The main area then shows the reason. */
 const unreached = useUnreached(() => connection.value);
 
-/** The panel below tells of a session and its servers. */
+/**
+ * Whether the source is a live ensemble. Only a live ensemble has a session and servers for the bottom panel to show.
+ */
 const isLive = (): boolean => connection.value?.source === undefined;
 
 function edit(): void {

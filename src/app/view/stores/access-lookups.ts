@@ -1,9 +1,8 @@
-/** What the connection dialog asks of the host's Kerberos and kubectl. All of it throws ApiError. */
+/** Kerberos and kubectl queries that the connection dialog sends to the host. Every call throws ApiError on failure. */
 
 import type { KerberosAccess, KubernetesAccess } from '../../contract/access.ts';
 import { backend } from './backend.ts';
 
-/** They keep no state. */
 export const accessLookups = {
   kerberosIdentity: (access: KerberosAccess, signal: AbortSignal) =>
     backend().call('access.kerberosIdentity', access, { signal }),

@@ -6,7 +6,8 @@ import { backend } from './backend.ts';
 
 /**
  * Calls `listener` after a save, console command, job or undo that may have changed ACLs, until the calling scope ends.
- * `mayAffect` tests a subtree by its path on any connection, because two connections may reach the same ensemble.
+ * `mayAffect(path)` returns whether that subtree may be affected. It ignores the connection, because two connections
+ * may reach the same ensemble.
  */
 export function onAclsChanged(listener: (mayAffect: (path: string) => boolean) => void): void {
   const notify = (changed: string): void => listener((path) => isWithin(path, changed) || isWithin(changed, path));

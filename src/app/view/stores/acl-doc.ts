@@ -1,4 +1,7 @@
-/** One node's ACL as a state: what was read and what is being edited. Pure; the same promises as node-doc.ts. */
+/**
+ * The state of one znode's ACL editor: the ACL as it was read, and the user's edit. The functions are pure. As with
+ * data edits, a read never discards an unsaved edit.
+ */
 
 import type { Result } from '../../contract/contract.ts';
 import type { AclValue } from '../../contract/nodes.ts';
@@ -11,16 +14,16 @@ export type AclWriteOutcome = Result<'acl.write'>;
 export interface AclDoc {
   readonly base: AclValue | null;
   readonly draft: readonly Acl[] | null;
-  /** What the server has, when it is not what the edit began from. */
+  /** The ACL on the server, if it has changed since the edit started. */
   readonly theirs: AclValue | null;
   readonly gone: boolean;
-  /** Why the last read failed. */
+  /** The error of the last read, or null if it succeeded. */
   readonly failure: Failure | null;
-  /** Why the last save failed. A background refresh does not clear it while the edit is unsaved. */
+  /** The error of the last save. A background refresh does not clear it while the edit is unsaved. */
   readonly saveFailure: Failure | null;
-  /** How the table is applied to the subtree, or null if it is saved to this znode only. */
+  /** How the edited entries are applied to the subtree, or null if they are saved to this znode only. */
   readonly subtreeMode: AclChangeMode | null;
-  /** The branches that a subtree change leaves out. They last as long as the edit, even if its view is unmounted. */
+  /** The subtrees that a subtree change excludes. The list lasts as long as the edit, even if its view is unmounted. */
   readonly excludePaths: readonly string[];
   readonly busy: 'idle' | 'reading' | 'saving';
 }
@@ -37,7 +40,7 @@ export const NEW_ACL_DOC: AclDoc = {
   busy: 'idle',
 };
 
-/** The entries as the table has them. */
+/** Returns the entries that the editor shows: the draft if there is one, otherwise the ACL as it was read. */
 export const entriesOf = (doc: AclDoc): readonly Acl[] => doc.draft ?? doc.base?.acl ?? [];
 
 export function aclAfterRead(doc: AclDoc, value: AclValue): AclDoc {
@@ -71,19 +74,22 @@ export function aclAfterWrite(doc: AclDoc, sent: readonly Acl[], outcome: AclWri
       if (equalAcls(entriesOf(doc), outcome.current.acl)) return aclAfterRead(next, outcome.current);
       return { ...next, theirs: outcome.current };
     case 'written': {
-      // The server may have put other entries in the place of `auth`: what it has now is what is shown.
+      // Show the ACL that the server stored, because the server replaces `auth` entries with concrete IDs.
       const typed = doc.draft !== null && !equalAcls(doc.draft, sent) ? doc.draft : null;
       return { ...next, base: outcome.value, draft: typed, theirs: null, gone: false };
     }
   }
 }
 
-/** Gives the edit up, for what the server has. */
+/** Discards the edit and shows the latest known ACL from the server. */
 export function aclReverted(doc: AclDoc): AclDoc {
   return { ...doc, base: doc.theirs ?? doc.base, draft: null, theirs: null, saveFailure: null };
 }
 
-/** Sets how the table is applied. A list of permissions to add or remove must never be saved as the whole ACL. */
+/**
+ * Sets how the entries are applied. Leaving `add` or `remove` mode for a single-znode save discards the edit, because a
+ * list of permissions to add or remove must never be saved as the whole ACL.
+ */
 export function withSubtreeMode(doc: AclDoc, subtreeMode: AclChangeMode | null): AclDoc {
   const isPartialList = doc.subtreeMode === 'add' || doc.subtreeMode === 'remove';
   const excludePaths = subtreeMode === null ? [] : doc.excludePaths;

@@ -5,9 +5,9 @@ import type { SessionIdentities } from '../../../core/model/acl-rights.ts';
 import { backend } from './backend.ts';
 
 /**
- * Returns null until the identities are loaded. Callers must not offer to write until then.
+ * Provides the session's identities, which are null until they have loaded. Callers must not offer to write until then.
  *
- * @param trigger reloads the identities whenever its value changes and is not null
+ * @param trigger The identities are reloaded whenever this value changes to something other than null.
  */
 export function useSessionIdentities(
   connectionId: string,

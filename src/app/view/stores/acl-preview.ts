@@ -1,4 +1,7 @@
-/** Derives the preview of a subtree change, and the job that applies it, from a scan and the edited table. Pure. */
+/**
+ * Pure functions that compute the preview of a subtree ACL change, and the job that applies it, from a scan and the
+ * edited entries.
+ */
 
 import type { AclScan, PathSample } from '../../contract/acl-editor.ts';
 import type { TransferWork } from '../../contract/jobs.ts';
@@ -16,25 +19,30 @@ import type { Acl } from '../../../core/model/acl.ts';
 
 export type { PathSample };
 
-/** A change to znodes that have the same ACL. */
+/** The effect of an ACL change on a set of znodes that currently share one ACL. */
 export interface AssessedChange extends PathSample {
   readonly assessment: AclAssessment;
 }
 
 export interface AclChangeGroup extends AssessedChange {
-  /** Identifies the group by its current ACL, so it stays the same when the table is edited. */
+  /** Identifies the group by its current ACL, so the key stays the same when the entries are edited. */
   readonly key: string;
   readonly before: readonly Acl[];
   readonly after: readonly Acl[];
-  /** The session seems to lack ADMIN. The group can still be included, because a server may skip ACL checks. */
+  /**
+   * Whether the session appears to lack ADMIN. The group can still be included, because a server may skip ACL checks.
+   */
   readonly denied: boolean;
 }
 
 export interface AclPreview {
-  /** Groups that widen access come first, then those that risk a lockout, each by descending size. */
+  /**
+   * The groups that change. Those that widen access come first, then those that risk a lockout, each sorted by
+   * descending size.
+   */
   readonly groups: readonly AclChangeGroup[];
   readonly unchanged: PathSample;
-  /** Znodes whose ACL would be left without entries. */
+  /** The znodes whose ACL would have no entries left. */
   readonly emptied: PathSample;
   readonly masked: PathSample;
   readonly unreadable: PathSample;
@@ -76,7 +84,7 @@ export function buildAclPreview(scan: AclScan, { entries, mode, identities }: Ac
   };
 }
 
-/** Builds the job that changes the included groups and no znode with another ACL or an excluded path. */
+/** Builds the job that changes the included groups. The job skips excluded paths and znodes that have any other ACL. */
 export function buildSetAclWork(
   target: { readonly connectionId: string; readonly path: string },
   { entries, mode, identities }: AclChange,

@@ -1,10 +1,12 @@
-/** What can be said about an ACL while it is edited: entries that no server would take. Pure. */
+/** Validates ACL entries while they are edited, to catch entries that a server would reject. */
 
 import { equalIds, type Acl, type Id } from '../../../core/model/acl.ts';
 
 export const SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as const;
 
-/** Why a server would refuse an entry (PrepRequestProcessor.fixupACL), or who will be locked out by it. */
+/**
+ * A problem with an ACL entry: the server would reject it (PrepRequestProcessor.fixupACL), or it would lock a user out.
+ */
 export type EntryProblem =
   | 'scheme'
   | 'worldId'
@@ -17,7 +19,7 @@ export type EntryProblem =
   | 'double'
   | 'authUnknown';
 
-/** Problems with which saving makes no sense; the others are warnings. */
+/** The problems that prevent saving. All others are only warnings. */
 const BLOCKING: ReadonlySet<EntryProblem> = new Set([
   'scheme',
   'worldId',
@@ -30,9 +32,10 @@ const BLOCKING: ReadonlySet<EntryProblem> = new Set([
 ]);
 
 /**
- * Whether a list cannot be saved.
+ * Returns whether an ACL is empty or has a problem that prevents saving.
  *
- * @param stood what the node has now: a password that somebody wrote into it is no reason to keep the rest from being changed
+ * @param currentAcl The znode's current ACL. A plaintext password that is already stored there does not block changes
+ *   to other entries.
  */
 export function isBlocked(
   acl: readonly Acl[],
@@ -49,11 +52,15 @@ export function isBlocked(
   );
 }
 
-/** Base64 of what the digests of DigestAuthenticationProvider.digestAlg give: 16 (MD5) to 64 bytes (SHA-512). */
+/**
+ * Matches Base64. A hash from DigestAuthenticationProvider.digestAlg has between 16 bytes (MD5) and 64 bytes (SHA-512).
+ */
 const HASH = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 const HASH_LENGTHS: ReadonlySet<number> = new Set([24, 28, 40, 44, 64, 88]);
 
-/** User and password of a digest id that has the password where its hash belongs; else null. */
+/**
+ * Returns the user and password if a digest ID contains a plaintext password instead of a hash. Otherwise returns null.
+ */
 export function passwordIn({ scheme, id }: Id): { readonly user: string; readonly password: string } | null {
   const [, user, password] = (scheme === 'digest' ? /^([^:]+):(.+)$/s.exec(id) : null) ?? [];
   if (user === undefined || password === undefined || password === 'x') return null;
@@ -61,9 +68,9 @@ export function passwordIn({ scheme, id }: Id): { readonly user: string; readonl
 }
 
 /**
- * What is wrong with one entry of a list, or null.
+ * Returns the problem with one entry of an ACL, or null if the entry is valid.
  *
- * @param identities the session's, as `scheme:id`; null when they are not known
+ * @param identities The session's identities as `scheme:id`, or null if they are unknown.
  */
 export function entryProblem(
   acl: readonly Acl[],
@@ -96,7 +103,7 @@ function idProblem({ scheme, id }: Id, identities: readonly string[] | null): En
   }
 }
 
-/** An address, with the number of leading bits that count after a slash where not all do. */
+/** Returns whether a text is an IP address with an optional prefix length, as in `10.0.0.0/8`. */
 function isIpPattern(text: string): boolean {
   const match = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(text);
   if (match === null) return false;
@@ -106,7 +113,7 @@ function isIpPattern(text: string): boolean {
   return (v4 || v6) && (bits === undefined || Number(bits) <= (v4 ? 32 : 128));
 }
 
-/** Whether `auth` stands for an identity: all do but an address and world. */
+/** Returns whether an `auth` entry expands to this identity, which is true for every scheme except `ip` and `world`. */
 function isAuthenticated(identity: string): boolean {
   return !identity.startsWith('ip:') && !identity.startsWith('world:');
 }

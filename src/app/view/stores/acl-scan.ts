@@ -12,7 +12,10 @@ export { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX } from '../../contract/acl-edit
 export interface AclScanState {
   running: boolean;
   scanned: number;
-  /** Null after a scan failed or was stopped. While a scan runs, it is null or the previous result. */
+  /**
+   * The scan result, or null after the scan failed or was stopped. While a scan runs, this is null or the previous
+   * result.
+   */
   result: AclScan | null;
   failure: Failure | null;
   /** Whether this app changed the subtree after the scan started. */
@@ -21,7 +24,7 @@ export interface AclScanState {
 
 export interface AclScanner {
   readonly state: Readonly<AclScanState>;
-  /** With `keepResult`, the previous result stays visible until the new one arrives. */
+  /** Starts a scan. With `keepResult`, the previous result stays visible until the new one arrives. */
   readonly start: (excludePaths: readonly string[], options?: { keepResult: boolean }) => Promise<void>;
   readonly stop: () => void;
 }

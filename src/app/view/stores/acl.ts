@@ -1,4 +1,7 @@
-/** ACLs under view and edit. The rules are in acl-doc.ts and acl-rules.ts; here are the calls. */
+/**
+ * The store for the ACLs that are being viewed or edited. It makes the API calls, and leaves state changes and
+ * validation to pure functions.
+ */
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
@@ -26,7 +29,7 @@ export { SCHEMES, entryProblem, isBlocked, passwordIn, type EntryProblem } from 
 
 const keyOf = (connectionId: string, path: string): string => `${connectionId}\n${path}`;
 
-/** The ACLs at hand, each under its connection and path. */
+/** Creates the map of ACL editor states, keyed by connection and path. */
 function createAclDocs() {
   const docs = shallowRef<ReadonlyMap<string, AclDoc>>(new Map());
 
@@ -53,7 +56,10 @@ function createAclDocs() {
   return { docs, doc, put, change, list };
 }
 
-/** Saves the edit, conditional on the version that it started from or, with `overwrite`, on the conflicting one. */
+/**
+ * Saves the edited ACL. The write expects the ACL version that the edit started from or, with `overwrite`, the
+ * conflicting version.
+ */
 async function saveAcl(
   { doc, put, change }: ReturnType<typeof createAclDocs>,
   connectionId: string,
@@ -77,7 +83,12 @@ async function saveAcl(
   }
 }
 
-/** The ACL of another node, to be taken over; null where its digests are hidden, and would be stored as `x`. @throws ApiError */
+/**
+ * Reads another znode's ACL in order to copy it.
+ *
+ * @returns Null if the digests are masked, because a copy would store them as `x`.
+ * @throws ApiError if the read fails.
+ */
 export async function aclToCopy(connectionId: string, path: string): Promise<readonly Acl[] | null> {
   const { acl, masked } = await backend().call('acl.read', { connectionId, path });
   return masked ? null : acl;
@@ -86,12 +97,12 @@ export async function aclToCopy(connectionId: string, path: string): Promise<rea
 export const useAclStore = defineStore('acl', () => {
   const aclDocs = createAclDocs();
   const { docs, doc, put, change, list } = aclDocs;
-  /** The znode whose view should switch to its ACL tab. That view resets it. */
+  /** The znode whose view should switch to its ACL tab. That view clears the request. */
   const tabRequest = shallowRef<{ readonly connectionId: string; readonly path: string } | null>(null);
 
   const isAclDirty = (connectionId: string, path: string): boolean => doc(connectionId, path)?.draft != null;
 
-  /** Reads the ACL; an edit stays as it is. */
+  /** Reads the ACL from the server without discarding an unsaved edit. */
   async function read(connectionId: string, path: string): Promise<void> {
     if (doc(connectionId, path) === null) put(connectionId, path, NEW_ACL_DOC);
     change(connectionId, path, (before) => (before.busy === 'idle' ? { ...before, busy: 'reading' } : before));
@@ -103,7 +114,7 @@ export const useAclStore = defineStore('acl', () => {
     }
   }
 
-  /** The view is gone: an ACL that is not edited is forgotten. */
+  /** Drops an ACL from the store when its view is unmounted, unless it has an unsaved edit. */
   function release(connectionId: string, path: string): void {
     if (!isAclDirty(connectionId, path)) put(connectionId, path, null);
   }
@@ -116,7 +127,7 @@ export const useAclStore = defineStore('acl', () => {
     change(connectionId, path, aclReverted);
   }
 
-  /** @returns whether the ACL was written */
+  /** Saves the edit, and returns whether the ACL was written. */
   const save = (connectionId: string, path: string, overwrite = false): Promise<boolean> =>
     saveAcl(aclDocs, connectionId, path, overwrite);
 
@@ -135,7 +146,11 @@ export const useAclStore = defineStore('acl', () => {
     tabRequest.value = { connectionId, path };
   }
 
-  /** The id of a digest entry, made by the app. @throws ApiError */
+  /**
+   * Asks the host to compute the `user:hash` ID of a digest entry.
+   *
+   * @throws ApiError if the call fails.
+   */
   async function digest(user: string, password: string): Promise<string> {
     return (await backend().call('acl.digest', { user, password })).id;
   }

@@ -2,7 +2,7 @@
 
 import { backend } from './backend.ts';
 
-/** In a browser, `window.focus()` does this. In the desktop app, only the main process can restore the window. */
+/** In a browser, `window.focus()` is enough. In the desktop app, only the main process can restore the window. */
 export function activateWindow(): void {
   window.focus();
   void backend()

@@ -1,4 +1,4 @@
-/** The page of jobs and history: whether it is on screen, and what is chosen on it. */
+/** The state of the "Jobs and history" page: whether it is shown, and what is selected on it. */
 
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
@@ -12,7 +12,7 @@ export const useActivityStore = defineStore('activity', () => {
   const tab = ref<ActivityTab>('jobs');
   const jobId = ref<string | null>(null);
   const operationId = ref<string | null>(null);
-  /** History of this path only, and of what is below it; empty for all. As it stands in the field. */
+  /** The text of the history's path filter. It limits the history to a subtree, and is empty for no filter. */
   const path = ref<string>('');
 
   function showJob(id: string | null): void {
@@ -28,7 +28,7 @@ export const useActivityStore = defineStore('activity', () => {
     if (id !== null) operationId.value = id;
   }
 
-  /** @param hasJobs whether there is any job to see; without one, what can be undone is looked for */
+  /** Opens the page on the Jobs tab, or on the History tab if there are no jobs. */
   function show(hasJobs: boolean): void {
     if (hasJobs) showJob(null);
     else showHistory();

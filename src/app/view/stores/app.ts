@@ -1,4 +1,4 @@
-/** The app itself: what it is, its settings, and whether the view still reaches it. */
+/** App-wide state: version information, settings, and the state of the link to the host. */
 
 import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
@@ -14,25 +14,49 @@ import { useToastsStore } from './toasts.ts';
 
 export type AppInfo = Result<'app.info'>;
 
-/** @throws ApiError */
+/**
+ * Reveals the desktop app's log file.
+ *
+ * @throws ApiError if the call fails.
+ */
 const showLogs = async (): Promise<void> => void (await backend().call('window.showLogs', {}));
 
-/** Returns the versions of the desktop app and its runtime, or null in a browser. @throws ApiError */
+/**
+ * Returns the versions of the desktop app and its runtime, or null in a browser.
+ *
+ * @throws ApiError if the call fails.
+ */
 const readDetails = async (): Promise<string | null> => (await backend().call('window.details', {})).text;
 
-/** @throws ApiError */
+/**
+ * Returns a page of the manual as Markdown.
+ *
+ * @throws ApiError if the call fails.
+ */
 const readManualPage = async (page: string): Promise<string> =>
   (await backend().call('window.manualPage', { page })).markdown ?? '';
 
-/** Returns null if the user cancels. @throws ApiError */
+/**
+ * Shows the native file dialog, and returns null if the user cancels.
+ *
+ * @throws ApiError if the call fails.
+ */
 const choosePath = async (request: PathRequest): Promise<string | null> =>
   (await backend().call('window.choosePath', request)).path;
 
-/** Saves through the desktop's dialog, and returns false if the user cancels. @throws ApiError */
+/**
+ * Saves a file through the native dialog, and returns false if the user cancels.
+ *
+ * @throws ApiError if the call fails.
+ */
 const saveFile = async (name: string, bytes: Uint8Array<ArrayBuffer>): Promise<boolean> =>
   (await backend().call('window.saveFile', { name, bytes })).saved;
 
-/** To the clipboard. @throws ApiError, and what the browser throws */
+/**
+ * Copies the version details to the clipboard.
+ *
+ * @throws ApiError if the call fails, or the browser's error if the clipboard is unavailable.
+ */
 async function copyDetails(): Promise<void> {
   const text = await readDetails();
   if (text !== null) await navigator.clipboard.writeText(text);
@@ -42,9 +66,9 @@ export const useAppStore = defineStore('app', () => {
   const info = shallowRef<AppInfo | null>(null);
   const settings = shallowRef<Settings>(DEFAULT_SETTINGS);
   const link = shallowRef<LinkState>({ kind: 'connecting', reason: null, opened: 0, retryAtMs: null });
-  /** What the window was started for is not open yet. */
+  /** True until the connection or file that was requested at launch has been opened. */
   const beginning = ref<boolean>(true);
-  /** The wall clock, some times a minute, for "3 minutes ago". */
+  /** The current time, updated every 20 seconds, for relative times such as "3 minutes ago". */
   const nowMs = ref<number>(Date.now());
 
   function take(next: Settings): void {
@@ -57,7 +81,11 @@ export const useAppStore = defineStore('app', () => {
     if (level !== 'info') useToastsStore().note(causeIn(i18n.global.locale.value, message));
   }
 
-  /** Reads the settings and keeps them current. @throws ApiError */
+  /**
+   * Loads the settings and subscribes to changes.
+   *
+   * @throws ApiError if a call fails.
+   */
   async function start(): Promise<void> {
     const api = backend();
     link.value = api.linkState;
@@ -75,7 +103,7 @@ export const useAppStore = defineStore('app', () => {
     for (const notice of await api.call('app.notices', {})) show(notice);
   }
 
-  /** Changes settings, here at once and then for good. */
+  /** Applies a settings change immediately and then saves it. If saving fails, the change is rolled back. */
   async function change(part: Partial<Settings>, doing: string): Promise<void> {
     const before = settings.value;
     take({ ...before, ...part });

@@ -1,4 +1,7 @@
-/** What reached the desktop app from outside, waiting to be shown: one at a time, and never over something that is being filled in. */
+/**
+ * The queue of links and files that the operating system has asked the desktop app to open. They are shown one at a
+ * time, and never over a form that the user is filling in.
+ */
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
@@ -21,13 +24,17 @@ export const useArrivalsStore = defineStore('arrivals', () => {
 
   const fetch = async (): Promise<void> => add(...(await backend().call('window.arrivals', {})));
 
-  /** @throws ApiError */
+  /**
+   * Fetches the pending requests and subscribes to new ones.
+   *
+   * @throws ApiError if the call fails.
+   */
   async function start(): Promise<void> {
     backend().on('window.arrived', () => void fetch().catch(() => undefined));
     await fetch();
   }
 
-  /** Files that a person dropped on the page. */
+  /** Queues the files that the user dropped on the page. */
   const addFiles = (files: Iterable<File>): void =>
     add(...pathsOfDropped(files).map((file) => ({ kind: 'file' as const, file })));
 

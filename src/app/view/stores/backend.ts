@@ -1,6 +1,6 @@
 /**
- * The one way from the stores to the app behind the view. The page hands the api in once, before any store is used;
- * components never see it.
+ * Gives the stores access to the host API. The page provides the API client once, before any store is used. Components
+ * never use the client directly.
  */
 
 import type { Failure } from '../../contract/shapes.ts';
@@ -8,23 +8,27 @@ import { ApiError, type Api } from '../api/api-client.ts';
 
 let current: Api | null = null;
 
-/** Thrown when a store is used before the page has handed the api in: a mistake of ours. */
+/** Thrown when a store is used before `provideBackend` was called, which is a programming error. */
 export class NoBackendError extends Error {
   override readonly name = 'NoBackendError';
 }
 
-/** Hands the api in. Tests hand in one over a memory link. */
+/** Sets the API client for all stores. Tests provide one that uses an in-memory link. */
 export function provideBackend(api: Api): void {
   current = api;
 }
 
-/** @throws NoBackendError before `provideBackend` */
+/**
+ * Returns the API client.
+ *
+ * @throws NoBackendError if `provideBackend` has not been called.
+ */
 export function backend(): Api {
   if (current === null) throw new NoBackendError('the api was not handed in');
   return current;
 }
 
-/** Calls `listener` each time the link to the host opens again, because events may have been missed meanwhile. */
+/** Calls `listener` each time the link to the host reopens, because events may have been missed while it was down. */
 export function onReconnect(listener: () => void): void {
   const api = backend();
   let { opened } = api.linkState;
@@ -34,7 +38,9 @@ export function onReconnect(listener: () => void): void {
   });
 }
 
-/** What any thrown thing means to a person. What is no ApiError is a bug of ours, and says so. */
+/**
+ * Converts any thrown value to a failure that the UI can display. Anything other than an ApiError is reported as a bug.
+ */
 export function failureOf(thrown: unknown): Failure {
   if (thrown instanceof ApiError) return thrown.failure;
   return {
@@ -48,7 +54,7 @@ export function failureOf(thrown: unknown): Failure {
   };
 }
 
-/** True for a call that ended because it was cancelled: nothing to tell anybody. */
+/** Returns whether an error comes from a cancelled call, which need not be shown to the user. */
 export function isCancelled(thrown: unknown): boolean {
   return thrown instanceof ApiError && thrown.failure.kind === 'cancelled';
 }

@@ -1,6 +1,6 @@
 /**
- * The children of one node as a table: names at once, what they hold for the rows on screen. Kept current by the watch
- * that the listing leaves.
+ * The table of one znode's children. Names are listed immediately, and stats and value previews are loaded only for the
+ * visible rows. A child watch keeps the list up to date.
  */
 
 import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
@@ -25,31 +25,38 @@ export interface Order {
   readonly descending: boolean;
 }
 
-/** As many are asked about in one call. */
+/** The number of children whose details are requested in one call. */
 const AT_ONCE = 50;
-/** Changes of a busy node come in storms: it is listed again this often at most, and the first time at once. */
+/** A busy znode changes in bursts, so it is listed again at most this often. The first change is not held back. */
 const RELIST_AFTER_MS = 1_000;
 const GATHER_MS = 40;
-/** So many can be sorted by what only the nodes themselves tell: each is read for it. */
+/**
+ * The maximum number of children that can be sorted by size or modification time, because that requires reading every
+ * child.
+ */
 export const SORTED_MAX = 500;
 
 export interface ChildrenTable {
-  /** Names in order; null until they are listed. */
+  /** The filtered and sorted names, or null until the children have been listed. */
   readonly names: ComputedRef<Names | null>;
   readonly order: ShallowRef<Order>;
   readonly filter: ShallowRef<string>;
-  /** How many there are in all, also when they are too many to be listed unasked. */
+  /** The total number of children. It is set even if there are too many to list automatically. */
   readonly count: ShallowRef<number>;
   readonly isWide: ShallowRef<boolean>;
   readonly failure: ShallowRef<Failure | null>;
   briefOf(name: string): Brief | undefined;
-  /** Asks what these hold, unless that is known: those on screen, whenever they are others. */
+  /** Loads the details of the given children, unless they are cached. Call this whenever the visible rows change. */
   show(names: Names): void;
-  /** @param all also when there are very many */
+  /**
+   * Lists the children again.
+   *
+   * @param all Whether to list them even if there are very many.
+   */
   list(all?: boolean): Promise<void>;
 }
 
-/** Those that a filter leaves. */
+/** Returns the names that match the filter. */
 function* leftBy(filter: string, listed: Names): Steps<Names> {
   const query = readVisible(filter.trim());
   if (query === '') return listed;
@@ -57,7 +64,7 @@ function* leftBy(filter: string, listed: Names): Steps<Names> {
   return namesAmong(listed, indices.length, (at) => indices[at] as number);
 }
 
-/** @param found in the order of their names */
+/** @param found The names, already sorted by name. */
 function arranged(found: Names, { by, descending }: Order, briefOf: ChildrenTable['briefOf']): Names {
   const figure = (name: string): number => {
     const stat = briefOf(name)?.stat;
@@ -68,7 +75,9 @@ function arranged(found: Names, { by, descending }: Order, briefOf: ChildrenTabl
   return descending ? namesAmong(rising, rising.length, (at) => rising.length - 1 - at) : rising;
 }
 
-/** The names that the filter leaves, found between frames; null until there are some. */
+/**
+ * Provides the names that match the filter, computed in time slices. The value is null until the first result is ready.
+ */
 function useFiltered(listed: Readonly<Ref<Names | null>>, filter: Readonly<Ref<string>>): Readonly<Ref<Names | null>> {
   const found = shallowRef<Names | null>(null);
   const filtering = new NewestWork();
@@ -79,7 +88,10 @@ function useFiltered(listed: Readonly<Ref<Names | null>>, filter: Readonly<Ref<s
   return found;
 }
 
-/** Has children listed again that came or went: once for many changes, and not while nobody looks. */
+/**
+ * Calls `relist` when children are created or deleted. Changes are coalesced, and are deferred while the table is
+ * hidden.
+ */
 function useChanges(
   connectionId: string,
   path: string,
@@ -144,7 +156,7 @@ function createBriefCache(connectionId: string, path: string, onError: (thrown: 
   return {
     load,
     get: (name: string): Brief | undefined => briefs.value.get(name),
-    /** Called when a watch on a child fires. The tree sets such a watch, and so does the child's own tab. */
+    /** Reloads one child after a watch on it has fired. Both the tree and the child's own tab set such watches. */
     reload: (name: string): void => {
       if (requested.delete(name)) void load([name]);
     },
@@ -156,7 +168,12 @@ function createBriefCache(connectionId: string, path: string, onError: (thrown: 
   };
 }
 
-/** To be called in the setup of a component, with which it ends. @param isShown whether that is on screen */
+/**
+ * Creates the children table of a znode. Call this in a component's setup. The table stops when the component is
+ * unmounted.
+ *
+ * @param isShown Whether the table is visible.
+ */
 export function useChildrenTable(connectionId: string, path: string, isShown: Readonly<Ref<boolean>>): ChildrenTable {
   const app = useAppStore();
   const listed = shallowRef<Names | null>(null);
@@ -172,7 +189,10 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
   const briefOf = briefs.get;
   const names = computed(() => (filtered.value === null ? null : arranged(filtered.value, order.value, briefOf)));
 
-  /** @param anew what is known of them is read again, too; else only what has come since */
+  /**
+   * @param reloadBriefs Whether to reload the cached details too. Otherwise only the details of new children are
+   *   loaded.
+   */
   async function read(all: boolean, anew: boolean): Promise<void> {
     try {
       const wideAbove = all ? null : app.settings.wideNodeChildren;
@@ -191,7 +211,8 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
       await sorting.run(sortVector(found.names, NATURAL), (sorted) => {
         listed.value = sorted;
         briefs.invalidateMissing(sorted);
-        // In an order of their own all are needed; else those on screen are asked for by whoever shows them.
+        // Sorting by size or time needs the details of every child. When sorting by name, the view requests only the
+        // visible rows.
         if (order.value.by !== 'name') void briefs.load(sorted);
       });
     } catch (thrown) {
@@ -200,7 +221,7 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
   }
 
   useChanges(connectionId, path, isShown, () => void read(false, false), briefs.reload);
-  // Nobody watches what a child has below it: whoever comes back sees it as it is.
+  // The children's own data and children are not watched, so reload their details when the table becomes visible again.
   watch(isShown, (shown) => {
     if (shown && listed.value !== null) void read(isWide.value, true);
   });

@@ -1,10 +1,12 @@
-/** Tells when a tab of the workbench was closed, for stores that keep something for it. */
+/** Notifies stores when a workbench tab is closed, so that they can drop the state they hold for it. */
 
 import { watch } from 'vue';
 import { useConnectionsStore } from './connections.ts';
 import { useWorkbenchStore } from './workbench.ts';
 
-/** Calls `listener` for each tab that goes, for as long as the calling store lives. Call it from a store's setup. */
+/**
+ * Calls `listener` for each tab that is closed, for the lifetime of the calling store. Call this from a store's setup.
+ */
 export function onTabClosed(listener: (connectionId: string, path: string) => void): void {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();

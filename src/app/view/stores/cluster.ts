@@ -1,6 +1,6 @@
 /**
- * The servers of each open connection, asked for themselves: often and for every figure while somebody looks at them,
- * else now and then for who is up, and not at all while nobody can see the window.
+ * The status of each open connection's servers. While a view shows the status, all metrics are polled frequently.
+ * Otherwise only liveness is polled, at a low rate. Polling stops while the window is hidden.
  */
 
 import { defineStore } from 'pinia';
@@ -17,27 +17,29 @@ export { outliersOf, type Outlier } from './cluster-outliers.ts';
 
 export interface ClusterView {
   readonly status: ClusterStatus | null;
-  /** When that came, by the clock of this page: the host may run elsewhere. */
+  /**
+   * The time at which `status` was received. It uses this page's clock, because the host may run on another machine.
+   */
   readonly cameMs: number;
   readonly busy: boolean;
   readonly failure: Failure | null;
 }
 
-/** What nobody kept current for so long is not shown while the servers are asked anew. */
+/** A status older than this is hidden while the servers are queried again. */
 const OLD_AFTER_MS = 15_000;
 const NOTHING: ClusterView = { status: null, cameMs: 0, busy: false, failure: null };
 
 /**
- * Has the host ask the servers of every open connection, as often as somebody looks at them.
+ * Tells the host how often to poll the servers of each open connection.
  *
- * @returns to be called when somebody begins or ends to look
+ * @returns A function to call whenever a connection gains its first viewer or loses its last one.
  */
 function createAsking(
   isLookedAt: (connectionId: string) => boolean,
   failed: (connectionId: string, thrown: unknown) => void,
 ): () => void {
   const connections = useConnectionsStore();
-  /** What the host was told last, by connection. */
+  /** The poll rate that was last sent to the host, by connection. */
   const asked = new Map<string, 'often' | 'seldom'>();
 
   function keepAsking(): void {
@@ -56,7 +58,7 @@ function createAsking(
     }
   }
 
-  // A host that was lost has forgotten who looks.
+  // The host forgets the poll rates when the link is lost, so send them again.
   backend().onLinkState((link) => {
     if (link.kind !== 'open') return;
     asked.clear();
@@ -80,7 +82,7 @@ export const useClusterStore = defineStore('cluster', () => {
     (connectionId, thrown) => put(connectionId, { failure: failureOf(thrown) }),
   );
 
-  /** Asks every server once, and then often until `leave`. */
+  /** Queries every server immediately, and then polls frequently until `unsubscribe` is called. */
   function look(connectionId: string): void {
     const count = viewers.get(connectionId) ?? 0;
     viewers.set(connectionId, count + 1);
@@ -91,14 +93,14 @@ export const useClusterStore = defineStore('cluster', () => {
     void refresh(connectionId);
   }
 
-  /** Answers one `look`. */
+  /** Ends one `subscribe` call. */
   function leave(connectionId: string): void {
     const count = viewers.get(connectionId) ?? 0;
     if (count > 1) viewers.set(connectionId, count - 1);
     else if (viewers.delete(connectionId)) keepAsking();
   }
 
-  /** Asks every server once, now. */
+  /** Queries every server once, immediately. */
   async function refresh(connectionId: string): Promise<void> {
     if (of(connectionId).busy) return;
     put(connectionId, { busy: true });
@@ -114,7 +116,11 @@ export const useClusterStore = defineStore('cluster', () => {
     }
   }
 
-  /** Where the members are whose names are not known here, as far as the servers tell. @throws ApiError */
+  /**
+   * Asks the servers for the addresses of members whose host names do not resolve on this machine.
+   *
+   * @throws ApiError if the call fails.
+   */
   const places = (connectionId: string): Promise<readonly KnownAddress[]> =>
     backend().call('cluster.places', { connectionId });
 

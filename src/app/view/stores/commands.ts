@@ -1,6 +1,6 @@
 /**
- * Commands by name: what runs when a key, a menu or the palette asks for one. Whoever can do it now registers a
- * handler (`useCommand` in components/base); the newest one wins, so that the pane in focus may take over.
+ * The handlers that run when a shortcut, a menu or the palette invokes a command. Components register handlers with
+ * `useCommand`. The most recently registered enabled handler wins, so that the focused pane can override others.
  */
 
 import { defineStore } from 'pinia';
@@ -21,9 +21,12 @@ export type { CommandId } from '../i18n/command-name.ts';
 
 export interface CommandHandler {
   readonly run: () => void;
-  /** False hides it from the palette and lets its keys pass. */
+  /**
+   * Returns whether the handler is enabled. A disabled command is hidden from the palette, and its shortcuts are not
+   * consumed.
+   */
   readonly enabled?: (() => boolean) | undefined;
-  /** Keys of a command that is not in the table (base/commands.ts): those that show a view. */
+  /** The shortcuts of a command that is not in `COMMANDS`, such as one that opens a view. */
   readonly keys?: readonly string[] | undefined;
 }
 
@@ -32,7 +35,7 @@ export const isMac = typeof navigator === 'object' && /mac/i.test(navigator.plat
 export const useCommandsStore = defineStore('commands', () => {
   const handlers = shallowRef<ReadonlyMap<CommandId, readonly CommandHandler[]>>(new Map());
 
-  /** @returns takes the handler away */
+  /** Registers a handler, and returns a function that removes it. */
   function register(id: CommandId, handler: CommandHandler): () => void {
     setEntry(handlers, id, [...(handlers.value.get(id) ?? []), handler]);
     return () => {
@@ -44,14 +47,14 @@ export const useCommandsStore = defineStore('commands', () => {
   const handlerOf = (id: CommandId): CommandHandler | undefined =>
     handlers.value.get(id)?.findLast((handler) => handler.enabled?.() ?? true);
 
-  /** @returns false when nobody can do it now */
+  /** Runs a command. Returns false if it has no enabled handler. */
   function run(id: CommandId): boolean {
     const handler = handlerOf(id);
     handler?.run();
     return handler !== undefined;
   }
 
-  /** The commands that can run now. */
+  /** The commands that currently have an enabled handler. */
   const available = computed(() => [...handlers.value.keys()].filter((id) => handlerOf(id) !== undefined));
 
   const keysBeside = (id: CommandId): readonly string[] =>
@@ -59,16 +62,16 @@ export const useCommandsStore = defineStore('commands', () => {
   const handlerWith = (keys: string): CommandId | null =>
     [...handlers.value.keys()].find((id) => keysBeside(id).includes(keys)) ?? null;
 
-  /** Runs what a key press asks for. @returns whether there was something to run */
+  /** Runs the command that is bound to a key press, and returns whether a command ran. */
   function press(event: KeyPress, scopes: readonly KeyScope[]): boolean {
     const id = commandFor(event, isMac, scopes) ?? handlerWith(pressName(event, isMac));
     return id !== null && run(id as CommandId);
   }
 
-  /** The shortcut that menus show for a command, as the table writes it. */
+  /** Returns the shortcut that menus show for a command, in the notation of `COMMANDS`, such as `Mod+P`. */
   const primaryKeys = (id: CommandId): string | undefined => keysOf(id, isMac) ?? keysBeside(id)[0];
 
-  /** The keys of a command as people know them, or undefined. */
+  /** Returns a command's shortcut formatted for display, or undefined if it has none. */
   function keysShown(id: CommandId): string | undefined {
     const keys = primaryKeys(id);
     return keys === undefined ? undefined : showKeys(keys, isMac);

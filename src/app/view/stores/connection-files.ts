@@ -1,21 +1,26 @@
-/** Import and export of saved connections; what is imported comes by `profiles.changed`. All of it throws ApiError. */
+/**
+ * API calls that import and export saved connections. Imported connections arrive through the `profiles.changed` event.
+ * Every call throws ApiError on failure.
+ */
 
 import { accessSummary } from '../../contract/access-summary.ts';
 import { CONNECTION_FILE_BYTES_MAX, type ImportSource } from '../../contract/connection-files.ts';
 import type { ProfileDraft } from '../../contract/connections.ts';
 import { backend } from './backend.ts';
 
-/** A content, or the name of an installed file. One byte too many is enough to be refused. */
+/**
+ * Builds an import source from a file's content, or from the name of an installed tool's file. At most one byte beyond
+ * the size limit is read, which is enough for the host to reject the file.
+ */
 export async function sourceOf(input: Blob | string): Promise<ImportSource> {
   return typeof input === 'string'
     ? { installed: input }
     : { bytes: new Uint8Array(await input.slice(0, CONNECTION_FILE_BYTES_MAX + 1).arrayBuffer()) };
 }
 
-/** Where a connection leads, and by which way. */
+/** Returns a one-line summary of a connection's servers and route. */
 export const summaryOf = (draft: ProfileDraft): string => [draft.connectString, ...accessSummary(draft)].join(' · ');
 
-/** They keep no state. */
 export const connectionFiles = {
   installed: () => backend().call('connectionFiles.installed', {}),
   preview: (source: ImportSource, signal: AbortSignal) =>

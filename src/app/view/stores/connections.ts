@@ -1,4 +1,4 @@
-/** Open connections and files: their state as the app tells it, in the order in which they were opened. */
+/** The open connections and files, in the order in which they were opened. The state is mirrored from the host. */
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch, type Ref } from 'vue';
@@ -9,7 +9,10 @@ import { deleteEntry, setEntry } from './map-ref.ts';
 
 export { WRITE_PERMIT_MINUTES } from '../../contract/connections.ts';
 
-/** What a state means for a person: `lost` is a session that was there and is being found again. */
+/**
+ * A simplified connection state for the UI. `waiting` means that there has been no session yet, and `lost` means that
+ * an existing session is reconnecting.
+ */
 export type Health = 'fine' | 'waiting' | 'lost' | 'ended';
 
 export function healthOf({ state, sessionId }: ConnectionState): Health {
@@ -18,13 +21,17 @@ export function healthOf({ state, sessionId }: ConnectionState): Health {
   return 'ended';
 }
 
-/** What can be done with it besides reading; all of it where nothing is known. */
+/**
+ * Returns what a source supports besides reading. An unknown source is assumed to support everything, like a live
+ * ensemble.
+ */
 export const abilitiesOf = (state: ConnectionState | undefined): SourceAbilities =>
   state?.source?.can ?? ENSEMBLE_ABILITIES;
 
 /**
- * The sessions that stand, by connection. Another map only when one comes, goes or is another: states are told with
- * every few requests, for their counters, and whoever reads again at each of them reads without end.
+ * Maps each connected connection to its session ID. Returns the previous map unless a session has started, ended or
+ * changed. States are emitted every few requests to update their counters, so a watcher that read znodes on every state
+ * would loop forever.
  */
 function standingOf(
   states: readonly ConnectionState[],
@@ -39,7 +46,10 @@ function standingOf(
   return isSame ? before : now;
 }
 
-/** Those that stood once since this page knows them: what was read of them is still there to be looked at. */
+/**
+ * Tracks the connections that have been connected at least once since the page loaded. Data that was read from them can
+ * still be shown.
+ */
 function seenOnce(standing: Readonly<Ref<ReadonlyMap<string, bigint>>>): Readonly<Ref<ReadonlySet<string>>> {
   const seen = shallowRef<ReadonlySet<string>>(new Set());
   watch(
@@ -52,7 +62,12 @@ function seenOnce(standing: Readonly<Ref<ReadonlyMap<string, bigint>>>): Readonl
   return seen;
 }
 
-/** Opens an export; `onNodes` hears how many nodes were gone through. @throws ApiError */
+/**
+ * Opens an export file.
+ *
+ * @param onNodes Receives the number of znodes read so far.
+ * @throws ApiError if the file cannot be opened.
+ */
 async function readFile(
   file: string,
   edited: boolean,
@@ -69,7 +84,11 @@ async function readFile(
   }
 }
 
-/** What would end with the session. @throws ApiError */
+/**
+ * Returns what would be lost if the session were closed, such as its ephemeral znodes.
+ *
+ * @throws ApiError if the call fails.
+ */
 const ending = (connectionId: string): Promise<SessionEnding> => backend().call('connections.ending', { connectionId });
 
 /** Mirrors the backend's list of open connections. */
@@ -88,7 +107,11 @@ function createConnectionRegistry() {
     for (const listener of closedListeners) listener(connectionId);
   }
 
-  /** Reads what is open and keeps it current, also after the view lost its host for a while. @throws ApiError */
+  /**
+   * Loads the open connections and keeps them up to date, reloading after the link to the host reopens.
+   *
+   * @throws ApiError if the first load fails.
+   */
   async function start(): Promise<void> {
     const api = backend();
     api.on('connections.changed', take);
@@ -104,7 +127,7 @@ function createConnectionRegistry() {
     for (const state of open) take(state);
   }
 
-  /** Calls `listener` with the id of each connection that is gone; @returns stops */
+  /** Calls `listener` with the ID of each connection that closes. Returns a function that removes the listener. */
   function onClosed(listener: (connectionId: string) => void): () => void {
     closedListeners.add(listener);
     return () => closedListeners.delete(listener);
@@ -118,30 +141,46 @@ export const useConnectionsStore = defineStore('connections', () => {
   const list = computed(() => [...byId.value.values()]);
   const standing = computed<ReadonlyMap<string, bigint>>((before) => standingOf(list.value, before));
 
-  /** @throws ApiError */
+  /**
+   * Opens a saved connection.
+   *
+   * @throws ApiError if the call fails.
+   */
   async function open(profileId: string): Promise<ConnectionState> {
     const state = await backend().call('connections.open', { profileId });
-    // An event may have told a newer state meanwhile.
+    // An event may already have delivered a newer state, which must not be overwritten.
     if (!byId.value.has(state.connectionId)) take(state);
     return byId.value.get(state.connectionId) ?? state;
   }
 
   const openFile = async (...asked: Parameters<typeof readFile>): Promise<ConnectionState> =>
     take(await readFile(...asked));
-  /** @throws ApiError */
+  /** @throws ApiError if the connection cannot be closed. */
   async function close(connectionId: string): Promise<void> {
     await backend().call('connections.close', { connectionId });
     drop(connectionId);
   }
 
-  /** @throws ApiError */
+  /**
+   * Reopens a connection with a new session.
+   *
+   * @throws ApiError if the call fails.
+   */
   const reopen = async (connectionId: string): Promise<void> =>
     void take(await backend().call('connections.reopen', { connectionId }));
-  /** Makes the chroot that is missing, and goes on there. @throws ApiError */
+  /**
+   * Creates the connection's missing chroot znode and continues in it.
+   *
+   * @throws ApiError if the call fails.
+   */
   const makeChroot = async (connectionId: string): Promise<void> =>
     void take(await backend().call('connections.makeChroot', { connectionId }));
 
-  /** For some minutes, on a read-only connection. @throws ApiError */
+  /**
+   * Allows writes on a read-only connection for a few minutes, or revokes that permission.
+   *
+   * @throws ApiError if the call fails.
+   */
   const allowWrites = async (connectionId: string, allowed: boolean): Promise<void> =>
     void take(await backend().call('connections.allowWrites', { connectionId, allowed }));
 

@@ -1,4 +1,6 @@
-/** Credentials for a session that runs: added, kept with the saved connection, and what was locked is read again with them. */
+/**
+ * Adds credentials to an open session, optionally saves them in the profile, and rereads the znodes that were denied.
+ */
 
 import { defineStore } from 'pinia';
 import type { Params } from '../../contract/contract.ts';
@@ -17,9 +19,10 @@ export const useCredentialsStore = defineStore('credentials', () => {
   const trees = useTreeStore();
 
   /**
-   * Adds them to the session; open nodes and the tree are read again where they were locked.
+   * Adds credentials to the session, then refreshes the tree and rereads the open znodes that failed with NoAuth.
    *
-   * @returns whether the node is open to the session now @throws ApiError
+   * @returns Whether the session can now read `path`.
+   * @throws ApiError if the credentials cannot be added.
    */
   async function add(connectionId: string, path: string, credentials: NewCredentials): Promise<boolean> {
     await backend().call('connections.addAuth', { connectionId, ...credentials });
@@ -28,7 +31,11 @@ export const useCredentialsStore = defineStore('credentials', () => {
     return nodes.doc(connectionId, path)?.failure?.code !== 'NoAuth';
   }
 
-  /** Saves them with the connection, in the place of those that its user had. @throws ApiError */
+  /**
+   * Saves credentials in the connection's profile, replacing those with the same scheme and user.
+   *
+   * @throws ApiError if the profile cannot be saved.
+   */
   async function keep(connectionId: string, { scheme, user, secret }: NewCredentials): Promise<void> {
     const profile = profiles.byId(connections.byId.get(connectionId)?.profileId ?? '');
     if (profile === undefined) return;
@@ -38,7 +45,10 @@ export const useCredentialsStore = defineStore('credentials', () => {
     await profiles.save({ ...draft, auth: [...others, { id: known?.id ?? null, scheme, user, secret }] });
   }
 
-  /** Those that are saved with the connection. Servers never refuse their passwords, so any of these may be wrong. */
+  /**
+   * Returns the digest users saved in the connection's profile. Servers accept any digest password, so any of their
+   * passwords may be wrong.
+   */
   const digestUsersOf = (connectionId: string): string[] =>
     (profiles.byId(connections.byId.get(connectionId)?.profileId ?? '')?.auth ?? [])
       .filter(({ scheme }) => scheme === 'digest')

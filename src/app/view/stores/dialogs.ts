@@ -1,6 +1,6 @@
 /**
- * Which dialog is asked for. Whoever wants one says so here; the component that owns the dialog shows it and calls
- * `close`. At most one is open.
+ * Holds the request for the open dialog. Any code can call `open`. The component that owns the dialog then shows it,
+ * and calls `close` when it is done. At most one dialog is open.
  */
 
 import { defineStore } from 'pinia';
@@ -12,20 +12,20 @@ import type { TransferWork } from '../../contract/jobs.ts';
 import type { BoundComponent } from '../base/bound-component.ts';
 import { draftOf } from './profiles.ts';
 
-/** What a search looked for in values. */
+/** The text or regular expression that a search looked for in values. */
 export interface Sought {
   readonly text: string;
   readonly expression: boolean;
 }
 
-/** Marks a selection as search results. A result stands for itself, not for its subtree. */
+/** Marks a selection as search results. Each result refers only to its own znode, not to its subtree. */
 export interface Found {
   readonly sought: Sought | undefined;
-  /** Each result as the search saw it. */
+  /** The state of each znode at the time of the search. */
   readonly nodes: readonly ExpectedNode[];
 }
 
-/** The lock that is broken by deleting a node, and who has it. */
+/** The lock that deleting a znode would break, and the lock's holder. */
 export interface BrokenLock {
   readonly lock: string;
   readonly who: string;
@@ -41,10 +41,9 @@ export type DialogRequest =
       readonly kind: 'connection';
       readonly draft: ProfileDraft;
       readonly savedAuth: readonly string[];
-      /** Begins at the addresses of servers, which the draft may leave open: their lines are to be filled in. */
+      /** Opens the dialog at the server address mappings, so that the user can fill in the missing addresses. */
       readonly atAddresses?: boolean | undefined;
     }
-  /** `file`: chosen already, and opened at once. */
   | { readonly kind: 'importConnections' | 'exportConnections' }
   | { readonly kind: 'openFile'; readonly file: string | null }
   | { readonly kind: 'settings' }
@@ -52,7 +51,7 @@ export type DialogRequest =
   | { readonly kind: 'goToPath' }
   | { readonly kind: 'palette' }
   | { readonly kind: 'closeTab'; readonly connectionId: string; readonly path: string }
-  /** The session ends, for good or for one with other settings. */
+  /** Confirms closing a session. With `renew`, the connection is then reopened with its new settings. */
   | {
       readonly kind: 'endSession';
       readonly connectionId: string;
@@ -66,11 +65,11 @@ export type DialogRequest =
       readonly what: 'export' | 'import' | 'copy' | 'move' | 'compare' | 'delete';
       readonly connectionId: string;
       readonly path: string;
-      /** Only these below the path, relative, each with all below it. */
+      /** Limits the job to these subtrees. The paths are relative to `path`. */
       readonly only?: readonly string[] | undefined;
-      /** `only` holds search results: their descendants are excluded unless the user opts in. */
+      /** True if `only` holds search results, whose descendants are excluded unless the user opts in. */
       readonly exact?: boolean | undefined;
-      /** A work that is whole: only its preview is shown. */
+      /** A fully specified job. The dialog skips the form and shows only the preview. */
       readonly ready?: Exclude<TransferWork, { kind: 'export' | 'compare' }> | undefined;
     }
   | {
@@ -79,14 +78,14 @@ export type DialogRequest =
       readonly operation: HistoryOperation;
       readonly indexes: readonly number[] | null;
     }
-  /** Shown by components/node: */
+  /** Creates a child znode under `parent`. */
   | {
       readonly kind: 'createNode';
       readonly connectionId: string;
       readonly parent: string;
       readonly name?: string | undefined;
     }
-  /** `only`: these below the path, relative, in place of the node itself. */
+  /** Deletes the znode at `path`. If `only` is set, those relative paths are deleted instead. */
   | {
       readonly kind: 'deleteNode';
       readonly connectionId: string;
@@ -130,7 +129,11 @@ export const useDialogsStore = defineStore('dialogs', () => {
     current.value = request;
   }
 
-  /** Asks for the settings of a saved connection. @param filled in other than they are saved */
+  /**
+   * Opens the connection dialog for a saved connection.
+   *
+   * @param overrides Values to show instead of the saved ones.
+   */
   function editProfile(profile: Profile, filled: Partial<ProfileDraft> = {}, atAddresses?: boolean): void {
     const savedAuth = profile.auth.filter(({ hasSecret }) => hasSecret).map(({ id }) => id);
     open({ kind: 'connection', draft: { ...draftOf(profile), ...filled }, savedAuth, atAddresses });

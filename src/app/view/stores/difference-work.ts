@@ -4,9 +4,9 @@ import type { TransferWork } from '../../contract/jobs.ts';
 import type { ChosenNode } from '../base/difference-choice.ts';
 
 /**
- * The job that makes the given znodes on side `to` match the other side.
+ * Builds the job that makes the given znodes on side `to` match the other side.
  *
- * @returns null if there is no comparison, or if that side is a file
+ * @returns Null if there is no comparison, or if side `to` is a file.
  */
 export function toWriteWork(
   comparison: Extract<TransferWork, { kind: 'compare' }> | null,

@@ -1,13 +1,13 @@
 /**
- * The newest entries of a numbered list that arrives in batches, some of which may be skipped. Pure.
- * Must hold: numbers ascend; at most `entriesMax` rows; what was skipped and could not be fetched stands as a `Missing` row.
+ * A bounded log of the newest entries in a numbered stream. Entries arrive in batches, and batches can be lost. Rows
+ * are in ascending order of sequence number, and entries that could not be fetched appear as a gap row.
  */
 
 export interface Numbered {
   readonly seq: number;
 }
 
-/** Entries that existed and can no longer be had. */
+/** A row that marks a range of entries that are no longer available. */
 export interface Missing {
   readonly missing: true;
   readonly fromSeq: number;
@@ -16,7 +16,7 @@ export interface Missing {
 
 export interface EntryLog<T extends Numbered> {
   readonly rows: readonly (T | Missing)[];
-  /** The highest number seen; 0 before the first. */
+  /** The highest sequence number received, or 0 if there is none yet. */
   readonly lastSeq: number;
 }
 
@@ -24,17 +24,17 @@ export const EMPTY_LOG: EntryLog<never> = { rows: [], lastSeq: 0 };
 
 export const isMissing = (row: object): row is Missing => 'missing' in row;
 
-/** The number after which entries are missing before this batch, or null when it joins on. */
+/** Returns the last sequence number before a gap between the log and a batch, or null if there is no gap. */
 export function gapBefore<T extends Numbered>(log: EntryLog<T>, batch: readonly T[]): number | null {
   const first = batch.find(({ seq }) => seq > log.lastSeq);
   return first !== undefined && first.seq > log.lastSeq + 1 ? log.lastSeq : null;
 }
 
 /**
- * Adds entries, in any order, some perhaps known already.
+ * Adds entries to a log. The entries can be in any order, and duplicates are ignored.
  *
- * @param marksFirst whether numbers missing before the very first entry are a hole; they are not when the list
- *   had already dropped its oldest entries before it was first looked at
+ * @param markInitialGap Whether to add a gap row if the very first entry is not number 1. Pass false if the host may
+ *   have dropped its oldest entries before tracking began.
  */
 export function append<T extends Numbered>(
   log: EntryLog<T>,

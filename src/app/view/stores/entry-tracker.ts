@@ -1,6 +1,6 @@
 /**
- * Keeps one EntryLog for each connection that somebody looks at, fed by an event and completed from a history call.
- * Must hold: one history call at a time for a connection; batches that come while it runs wait for it.
+ * Keeps an EntryLog for each tracked connection. Events supply new entries, and a history call fills any gaps. Only one
+ * history call runs per connection, and batches that arrive during it are held back until it ends.
  */
 
 import { shallowRef, type ShallowRef } from 'vue';
@@ -13,11 +13,14 @@ export interface TrackedEntry extends Numbered {
 
 export interface EntryTracker<T extends TrackedEntry> {
   readonly logs: ShallowRef<ReadonlyMap<string, EntryLog<T>>>;
-  /** Begins to keep a connection's entries. Resolves when its history is there. @throws what the history call throws */
+  /**
+   * Starts tracking a connection's entries. Resolves when its history has loaded, and rejects if the history call
+   * fails.
+   */
   readonly track: (connectionId: string) => Promise<void>;
-  /** Takes a batch, of one or several connections. */
+  /** Adds a batch of entries, which may belong to several connections. */
   readonly take: (batch: readonly T[]) => void;
-  /** Asks for what came meanwhile, for all that are tracked: after the view lost its host for a while. */
+  /** Fetches the missed entries of every tracked connection. Call this after the link to the host reopens. */
   readonly catchUp: () => void;
   readonly drop: (connectionId: string) => void;
 }
@@ -27,7 +30,7 @@ export function createEntryTracker<T extends TrackedEntry>(
   history: (connectionId: string, afterSeq: number) => Promise<readonly T[]>,
 ): EntryTracker<T> {
   const logs = shallowRef<ReadonlyMap<string, EntryLog<T>>>(new Map());
-  /** Batches held back while a history call runs. */
+  /** The entries that are held back while a history call runs, by connection. */
   const waiting = new Map<string, T[]>();
 
   function put(connectionId: string, log: EntryLog<T>): void {
@@ -53,13 +56,13 @@ export function createEntryTracker<T extends TrackedEntry>(
     if (log === undefined) return;
     const held = waiting.get(connectionId);
     if (held !== undefined) {
-      // Never more than the log can show.
+      // Hold back no more entries than the log can keep.
       held.push(...entries);
       held.splice(0, Math.max(0, held.length - entriesMax));
     } else if (gapBefore(log, entries) === null) {
       put(connectionId, append(log, entries, entriesMax));
     } else {
-      // When the history cannot be had, the hole stays in sight as a Missing row.
+      // Fetch the missing entries. If that fails, the gap remains visible as a gap row.
       const filled = fetchHistory(connectionId);
       waiting.get(connectionId)?.push(...entries);
       void filled.catch(() => undefined);

@@ -1,4 +1,4 @@
-/** The live feed of each connection: watch events, session events, own writes, gaps. */
+/** The live feed of each connection: watch events, session events, the user's own writes, and gaps. */
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
@@ -21,12 +21,16 @@ export const useFeedStore = defineStore('feed', () => {
   backend().onLinkState((link) => link.kind === 'open' && tracker.catchUp());
   onConnectionClosed(tracker.drop);
 
-  /** Begins to keep a connection's feed, from what the app remembers on. @throws ApiError */
+  /**
+   * Starts tracking a connection's feed, beginning with the entries that the host has retained.
+   *
+   * @throws ApiError if those entries cannot be loaded.
+   */
   const track = (connectionId: string): Promise<void> => tracker.track(connectionId);
 
   const log = (connectionId: string): EntryLog<FeedEntry> => tracker.logs.value.get(connectionId) ?? EMPTY_LOG;
 
-  /** Entries up to this number were cleared from view by the person. */
+  /** The sequence number up to which the user has cleared the feed, by connection. */
   const cleared = shallowRef<ReadonlyMap<string, number>>(new Map());
   const clearedSeq = (connectionId: string): number => cleared.value.get(connectionId) ?? 0;
 

@@ -1,4 +1,6 @@
-/** The journal of what was overwritten and deleted here, and its undo. */
+/**
+ * The store for History: the journal of znodes that this app overwrote or deleted, and the undo of those operations.
+ */
 
 import { defineStore } from 'pinia';
 import { shallowReactive, shallowRef } from 'vue';
@@ -12,11 +14,11 @@ export type HistoryPage = Result<'history.list'>;
 export type EntriesPage = Result<'history.entries'>;
 
 export const useHistoryStore = defineStore('history', () => {
-  /** Counts up with every change, so that what is shown can be read again. */
+  /** A counter that increases with every change to the history, so that views know when to reload. */
   const version = shallowRef<number>(0);
-  /** The newest operation that was told since the view began. */
+  /** The most recent operation that was reported since the UI started. */
   const newest = shallowRef<HistoryOperation | null>(null);
-  /** How many partial undos each operation has had since the view began. */
+  /** The number of partial undos of each operation since the UI started. */
   const undoCounts = shallowReactive(new Map<string, number>());
 
   backend().on('history.operation', (operation) => {
@@ -31,11 +33,11 @@ export const useHistoryStore = defineStore('history', () => {
   });
 
   /**
-   * Newest first.
+   * Lists operations, newest first.
    *
-   * @param path operations at or below it; null for all
-   * @param only of one node of one profile: nothing below it, and no other ensemble
-   * @throws ApiError
+   * @param path Limits the list to operations at or below this path. Null means all paths.
+   * @param only Limits the list to one profile, and to the znode at `path` without its descendants.
+   * @throws ApiError if the call fails.
    */
   const list = (
     path: string | null,
@@ -45,15 +47,27 @@ export const useHistoryStore = defineStore('history', () => {
   ): Promise<HistoryPage> =>
     backend().call('history.list', { profileId: only?.profileId ?? null, path, below: only === null, from, count });
 
-  /** @throws ApiError */
+  /**
+   * Returns a page of the znodes that an operation changed.
+   *
+   * @throws ApiError if the call fails.
+   */
   const entries = (operationId: string, from: number, count: number): Promise<EntriesPage> =>
     backend().call('history.entries', { operationId, from, count });
 
-  /** @throws ApiError */
+  /**
+   * Returns the recorded state of one znode in an operation.
+   *
+   * @throws ApiError if the call fails.
+   */
   const value = (operationId: string, index: number): Promise<TransferNode> =>
     backend().call('history.value', { operationId, index });
 
-  /** @throws ApiError */
+  /**
+   * Starts a job that undoes the given entries of an operation, or all of them if `indexes` is null.
+   *
+   * @throws ApiError if the job cannot be started.
+   */
   const undo = (
     connectionId: string,
     operationId: string,
@@ -67,7 +81,11 @@ export const useHistoryStore = defineStore('history', () => {
       conflicts,
     });
 
-  /** @throws ApiError */
+  /**
+   * Removes operations from the history, or all of them if `operationIds` is null.
+   *
+   * @throws ApiError if the call fails.
+   */
   const forget = async (operationIds: readonly string[] | null): Promise<void> =>
     void (await backend().call('history.forget', { operationIds: operationIds === null ? null : [...operationIds] }));
 

@@ -1,4 +1,7 @@
-/** Jobs on many nodes, as the app tells them, and what can be asked of them. */
+/**
+ * The store for subtree jobs, such as export, import and copy. It mirrors the host's list of jobs, and starts and
+ * controls them.
+ */
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
@@ -27,17 +30,21 @@ export { kindOfWork, nodesWritten, type JobKind } from '../../contract/jobs.ts';
 export type ExportFiles = Result<'files.list'>;
 export type JobControl = Params<'jobs.control'>['action'];
 
-/** Whether a job still does something, or waits to. */
+/** Returns whether a job is running, paused, or waiting for the ensemble. */
 export function isRunning({ state }: TransferJob): boolean {
   return state === 'running' || state === 'paused' || state === 'waiting';
 }
 
-/** Whether it may be gone on with: a paused one, and one that stopped before its end. */
+/** Returns whether a job can be resumed, because it is paused or it stopped early in a resumable state. */
 export function canResume({ state, resumable }: TransferJob): boolean {
   return state === 'paused' || (resumable && !isRunning({ state } as TransferJob));
 }
 
-/** @throws ApiError */
+/**
+ * Returns a page of a job's per-znode results.
+ *
+ * @throws ApiError if the call fails.
+ */
 const items = (
   jobId: string,
   actions: readonly TransferAction[] | null,
@@ -46,29 +53,57 @@ const items = (
 ): Promise<{ items: TransferItem[]; total: number; cutAt?: number | undefined }> =>
   backend().call('jobs.items', { jobId, actions: actions === null ? null : [...actions], from, count });
 
-/** Both sides of a node, read now. @throws ApiError */
+/**
+ * Reads the current state of a znode on both sides of a job.
+ *
+ * @throws ApiError if the call fails.
+ */
 const difference = (jobId: string, path: string): Promise<{ a: TransferNode | null; b: TransferNode | null }> =>
   backend().call('jobs.difference', { jobId, path });
 
-/** @throws ApiError */
+/**
+ * Applies an action, such as pause or cancel, to a job.
+ *
+ * @throws ApiError if the call fails.
+ */
 const control = async (jobId: string, action: JobControl): Promise<void> =>
   void (await backend().call('jobs.control', { jobId, action }));
 
-/** @throws ApiError */
+/**
+ * Sets a job's rate limit, or removes the limit with null.
+ *
+ * @throws ApiError if the call fails.
+ */
 const setRate = async (jobId: string, nodesPerSecondMax: number | null): Promise<void> =>
   void (await backend().call('jobs.setRate', { jobId, nodesPerSecondMax }));
 
-/** @throws ApiError */
+/**
+ * Suggests a file name for exporting a subtree.
+ *
+ * @throws ApiError if the call fails.
+ */
 const suggestFile = async (connectionId: string, path: string): Promise<string> =>
   (await backend().call('files.suggestName', { connectionId, path })).file;
 
-/** @throws ApiError */
+/**
+ * Lists the files in the export folder.
+ *
+ * @throws ApiError if the call fails.
+ */
 const files = (): Promise<ExportFiles> => backend().call('files.list', {});
 
-/** @throws ApiError */
+/**
+ * Returns the metadata of an export file.
+ *
+ * @throws ApiError if the file cannot be read.
+ */
 const fileInfo = (file: string): Promise<ExportFileInfo> => backend().call('files.info', { file });
 
-/** `file` is null if the host has no dialog or the user cancels. @throws ApiError */
+/**
+ * Shows the host's file dialog. `file` is null if the host has no dialog or the user cancels.
+ *
+ * @throws ApiError if the call fails.
+ */
 const chooseFile = (
   mode: 'open' | 'folder' | 'save',
   suggested: string | null,
@@ -88,7 +123,11 @@ function createJobRegistry() {
     deleteEntry(byId, jobId);
   }
 
-  /** Reads the jobs and keeps them current, also after the view lost its host for a while. @throws ApiError */
+  /**
+   * Loads the jobs and keeps them up to date, reloading after the link to the host reopens.
+   *
+   * @throws ApiError if the first load fails.
+   */
   async function start(): Promise<void> {
     const api = backend();
     api.on('jobs.changed', take);
@@ -101,7 +140,7 @@ function createJobRegistry() {
     byId.value = new Map((await backend().call('jobs.list', {})).map((job) => [job.jobId, job]));
   }
 
-  /** Resolves when a job has come to an end, or to a stop; with undefined when it was forgotten. */
+  /** Resolves with the job once it has finished or stopped, or with undefined if the job was removed. */
   function ended(jobId: string): Promise<TransferJob | undefined> {
     return new Promise((resolve) => {
       const found = (job: TransferJob | undefined): boolean => {
@@ -117,7 +156,10 @@ function createJobRegistry() {
     });
   }
 
-  /** An event may have told a newer state meanwhile. */
+  /**
+   * Returns the stored state of a job if there is one, because an event may have delivered a newer state than the
+   * call's reply.
+   */
   const known = (job: TransferJob): TransferJob => byId.value.get(job.jobId) ?? take(job);
 
   return { byId, start, ended, known };
@@ -125,7 +167,10 @@ function createJobRegistry() {
 
 export const useTransfersStore = defineStore('transfers', () => {
   const { byId, start, ended, known } = createJobRegistry();
-  /** Running ones first, then the newest. Previews are part of their dialogs. */
+  /**
+   * The jobs to display, active ones first and then newest first. Dry runs are omitted, because their dialogs show
+   * them.
+   */
   const list = computed(() =>
     [...byId.value.values()]
       .filter(({ dryRun }) => !dryRun)
@@ -133,14 +178,22 @@ export const useTransfersStore = defineStore('transfers', () => {
   );
   const running = computed(() => list.value.filter(isRunning).length);
 
-  /** Starts an export, a comparison, or a preview of anything. @throws ApiError */
+  /**
+   * Starts a job that does not write: an export, a comparison, or a dry run of any job.
+   *
+   * @throws ApiError if the job cannot be started.
+   */
   const read = async (
     work: TransferWork,
     dryRun: boolean,
     nodesPerSecondMax: number | null = null,
   ): Promise<TransferJob> => known(await backend().call('jobs.read', { work, dryRun, nodesPerSecondMax }));
 
-  /** Starts a job that writes. @throws ApiError */
+  /**
+   * Starts a job that writes to an ensemble.
+   *
+   * @throws ApiError if the job cannot be started.
+   */
   async function write(
     work: Exclude<TransferWork, { kind: 'export' | 'compare' }>,
     previewId: string | null,

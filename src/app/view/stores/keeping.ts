@@ -1,4 +1,6 @@
-/** Where passwords are kept, and whether something waits for their passphrase. */
+/**
+ * The store for the password storage: where passwords are saved, and whether anything is waiting for the passphrase.
+ */
 
 import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
@@ -7,9 +9,9 @@ import { backend } from './backend.ts';
 
 export const useKeepingStore = defineStore('keeping', () => {
   const state = shallowRef<SecretsState | null>(null);
-  /** The person decides just now, maybe over another dialog. */
+  /** Whether the dialog for choosing the storage is open. That dialog can appear above another one. */
   const deciding = ref<boolean>(false);
-  /** The person wants to give the passphrase now, after it was put off. */
+  /** Whether the user has asked to enter the passphrase after postponing it earlier. */
   const unlocking = ref<boolean>(false);
 
   function take(next: SecretsState): void {
@@ -21,13 +23,22 @@ export const useKeepingStore = defineStore('keeping', () => {
     take(await backend().call('secrets.state', {}));
   }
 
-  /** @param passphrase null: not now @throws ApiError */
+  /**
+   * Unlocks the saved passwords.
+   *
+   * @param passphrase The passphrase, or null if the user chose "Not now".
+   * @throws ApiError if unlocking fails.
+   */
   async function unlock(passphrase: string | null): Promise<void> {
     take(await backend().call('secrets.unlock', { passphrase }));
     unlocking.value = false;
   }
 
-  /** @throws ApiError */
+  /**
+   * Changes where passwords are stored.
+   *
+   * @throws ApiError if the call fails.
+   */
   async function keep(wish: SecretsWish): Promise<void> {
     take(await backend().call('secrets.keep', wish));
   }

@@ -1,4 +1,4 @@
-/** How a person left the workbench of a connection: kept for each profile in the browser's storage, in one small entry. */
+/** Saves the workbench layout of each profile as one small entry in localStorage. */
 
 import { isView } from '../base/tab-set.ts';
 import { NATURAL, type NameOrder } from '../base/tree/name-order.ts';
@@ -6,29 +6,29 @@ import { findView } from '../base/views.ts';
 import { viewOfTab, type ViewName } from '../i18n/command-name.ts';
 
 export interface Layout {
-  /** Paths of nodes and names of views. */
+  /** The open tabs, as znode paths or view names. */
   readonly tabs: readonly string[];
   readonly active: string | null;
-  /** Pixels of the width that the tree takes. */
+  /** The width of the tree, in pixels. */
   readonly treePx: number;
-  /** Percent of the height that the panel takes. */
+  /** The height of the bottom panel, as a percentage. */
   readonly panelShare: number;
   readonly panelOpen: boolean;
   readonly panel: ViewName;
   readonly expanded: readonly string[];
-  /** Paths opened directly, shown as roots of their own. */
+  /** The paths that were opened directly and are shown as extra roots in the tree. */
   readonly roots: readonly string[];
-  /** Of the tree. */
+  /** The sort order of the tree. */
   readonly order: NameOrder;
   readonly recent: readonly string[];
   readonly favourites: readonly string[];
-  /** Filters that were searched by, newest first. */
+  /** The recent search filters, newest first. */
   readonly searches: readonly string[];
-  /** The node below which something was last copied or moved. */
+  /** The parent znode that was last used as the target of a copy or move. */
   readonly lastFolder: string | null;
-  /** The node that was last shown as configuration. */
+  /** The znode that was last opened in the Configuration view. */
   readonly configuration: string | null;
-  /** The note on the servers' whitelist was dismissed. */
+  /** Whether the user dismissed the notice about the servers' whitelist of four-letter commands. */
   readonly knowsWhitelist: boolean;
 }
 
@@ -50,16 +50,19 @@ export const DEFAULT_LAYOUT: Layout = {
   knowsWhitelist: false,
 };
 
-/** The narrowest and the widest tree. */
+/** The minimum and maximum width of the tree. */
 export const TREE_PX = { min: 180, max: 720 } as const;
-/** Where `treeShare` is kept in place of `treePx`: percent of the window, and this many unless a person moved the divider. */
+/**
+ * Older layouts store `treeShare`, a percentage of the window, instead of `treePx`. This value means that the user
+ * never moved the divider.
+ */
 const OLD_SHARE_DEFAULT = 26;
 
 const TABS_MAX = 20;
 const PATHS_MAX = 100;
 const KEY = 'zooscope.layout.';
 
-/** Reads the layout of a profile; what cannot be used is left at its default. */
+/** Loads the layout of a profile. Missing or invalid fields get their default values. */
 export function loadLayout(profileId: string, storage: Storage = localStorage): Layout {
   try {
     const text = storage.getItem(KEY + profileId);
@@ -102,7 +105,7 @@ function usable(kept: Record<string, unknown>): Layout {
   };
 }
 
-/** As it was left; what was a share of the window is as wide as it is in this one. */
+/** Returns the saved tree width. A legacy percentage is converted using the current window width. */
 function treePxOf({ treePx, treeShare }: Record<string, unknown>): number {
   const within = (px: number): number => Math.min(TREE_PX.max, Math.max(TREE_PX.min, Math.round(px)));
   if (typeof treePx === 'number' && Number.isFinite(treePx)) return within(treePx);
@@ -116,7 +119,7 @@ function orderOf(kept: unknown): NameOrder {
   return { by: by === 'codeUnit' ? by : 'natural', ignoreCase: ignoreCase === true, descending: descending === true };
 }
 
-/** Keeps the layout of a profile; a full or forbidden storage is no reason to stop anybody. */
+/** Saves the layout of a profile. Errors from a full or blocked storage are ignored. */
 export function saveLayout(profileId: string, layout: Layout, storage: Storage = localStorage): void {
   const limited: Layout = {
     ...layout,
@@ -128,6 +131,6 @@ export function saveLayout(profileId: string, layout: Layout, storage: Storage =
   try {
     storage.setItem(KEY + profileId, JSON.stringify(limited));
   } catch {
-    // Nothing is lost but the arrangement of panes.
+    // A storage failure is harmless. Only the layout is lost.
   }
 }

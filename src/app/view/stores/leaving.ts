@@ -1,4 +1,7 @@
-/** The window of the desktop app is being closed: what is lost with it, and the answer. In a browser nobody asks. */
+/**
+ * Handles a request to close the desktop window: works out what would be lost, and sends the user's decision to the
+ * host. Browsers never send this request.
+ */
 
 import { defineStore } from 'pinia';
 import { shallowRef, watch } from 'vue';
@@ -13,12 +16,12 @@ import { isRunning, useTransfersStore, type TransferJob } from './jobs.ts';
 import { useUnsavedStore } from './unsaved.ts';
 
 export interface Losses {
-  /** Nodes with edits, each after the name of its connection. */
+  /** The znodes with unsaved edits, each prefixed with the name of its connection. */
   readonly edits: readonly string[];
-  /** Somebody is filling in a dialog. */
+  /** Whether a connection or create-znode dialog is open. */
   readonly dialog: boolean;
   readonly jobs: readonly TransferJob[];
-  /** Nodes that the servers delete with the sessions. `first`: some of them by name. */
+  /** The ephemeral znodes that the servers will delete when the sessions close. `first` lists a sample of them. */
   readonly ephemerals: { readonly count: number; readonly first: readonly string[] };
 }
 
@@ -28,11 +31,11 @@ export const useLeavingStore = defineStore('leaving', () => {
   const dialogs = useDialogsStore();
   const transfers = useTransfersStore();
   const unsaved = useUnsavedStore();
-  /** What a person is asked about now; null: nothing. */
+  /** The losses that the user is being asked to confirm, or null if no confirmation is open. */
   const losses = shallowRef<Losses | null>(null);
   let looking = false;
 
-  /** A host that is gone does not wait for it. */
+  /** Sends the response to the host. Errors are ignored, because a host that has exited is no longer waiting for it. */
   const answer = (said: LeaveAnswer): Promise<unknown> =>
     backend()
       .call('window.leave', { answer: said })

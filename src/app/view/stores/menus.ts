@@ -1,4 +1,7 @@
-/** The commands as menus, from their table: for the desktop's menu bar, which the system draws, and in a browser for the one behind its button. */
+/**
+ * Builds the app's menus from the table of commands. The desktop app shows them in the native menu bar, and a browser
+ * shows them behind the menu button.
+ */
 
 import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
@@ -18,7 +21,7 @@ import { useSecretsStore } from './secrets.ts';
 
 const MENUS = ['file', 'node', 'view', 'go', 'help'] as const;
 
-/** Whether a command that chooses one of several is the one in force; null for any other. */
+/** Returns whether a theme or language command matches the current setting, or null for any other command. */
 function chosen(id: CommandId, { theme, language }: Settings): boolean | null {
   const choices: Partial<Record<OwnCommandId, boolean>> = {
     themeSystem: theme === 'system',
@@ -38,13 +41,13 @@ export const useMenusStore = defineStore('menus', () => {
   const dialogs = useDialogsStore();
   const secrets = useSecretsStore();
 
-  /** As with keys: whoever is asked something answers first. */
+  /** Menu commands, like shortcuts, are disabled while a dialog or password prompt is open. */
   const free = computed(() => dialogs.current === null && secrets.question === null);
 
   const entry = (id: CommandId): MenuEntry => ({
     command: id,
     label: t(nameOfCommand(id)),
-    // macOS registers every shortcut that a menu shows, which would make the tree's keys work everywhere.
+    // macOS registers every shortcut that a menu shows, which would make the tree's shortcuts global.
     keys: isMac && commandRow(id)?.treeKeys !== undefined ? null : (commands.primaryKeys(id) ?? null),
     enabled: free.value && commands.available.includes(id),
     chosen: chosen(id, app.settings),
@@ -72,7 +75,7 @@ export const useMenusStore = defineStore('menus', () => {
     else if (free.value) commands.run(command as CommandId);
   }
 
-  /** Keeps the system's menus current, once the app is known to have some. */
+  /** Keeps the native menu bar up to date, once the host is known to be the desktop app. */
   function start(): void {
     backend().on('window.chosen', ({ command }) => run(command));
     const asText = computed(() => (app.info?.host === 'electron' ? JSON.stringify(menus.value) : null));

@@ -1,7 +1,7 @@
 /**
- * One open node as a state: what was read, what is being edited, and what the server has meanwhile.
- * In: reads, edits and the outcomes of writes, as they come. Out: the next state. Pure.
- * Must hold: an edit leaves only by being saved, reverted or given up by the person; a read never touches it.
+ * The state of one open znode: the value as it was read, the user's edit, and any newer value on the server. Pure
+ * functions apply reads, edits and write outcomes to it. An edit ends only when the user saves or discards it. A read
+ * never overwrites it.
  */
 
 import type { NodeValue, WriteOutcome } from '../../contract/nodes.ts';
@@ -14,23 +14,26 @@ export type NodeData = NodeValue['data'];
 export interface NodeDoc {
   readonly connectionId: string;
   readonly path: string;
-  /** The value that is shown, or that the edit began from. Null until the first read. */
+  /** The value that is shown, or that the edit started from. It is null until the first read. */
   readonly base: NodeValue | null;
-  /** The edited data, where it differs from the base. */
+  /** The edited data, or null if it equals the base value. */
   readonly draft: { readonly data: NodeData; readonly within?: LayeredEdit | undefined } | null;
-  /** A newer value on the server than the one the edit began from. */
+  /** The value on the server, if it has changed since the edit started. */
   readonly theirs: NodeValue | null;
-  /** The person has seen `theirs` and wants to go on editing: no banner, still no blind overwrite. */
+  /**
+   * Whether the user has seen `theirs` and chosen to keep editing. This hides the banner, but a save still reports the
+   * conflict.
+   */
   readonly theirsSeen: boolean;
-  /** A save was refused because of this value. */
+  /** The server's value that made a save fail with a version conflict. */
   readonly conflict: NodeValue | null;
-  /** The node was deleted after it was read. */
+  /** Whether the znode was deleted after it was read. */
   readonly gone: boolean;
-  /** Something changed on the server and was not read, because live refresh is off. */
+  /** Whether the znode has changed on the server but was not reread, because live refresh is off. */
   readonly stale: boolean;
   readonly failure: Failure | null;
   readonly busy: 'idle' | 'reading' | 'saving';
-  /** Counts the times that the shown data was replaced by a read, so that a view can point it out. */
+  /** The number of times that a read has replaced the displayed data. Views watch this to highlight the update. */
   readonly refreshes: number;
 }
 
@@ -51,17 +54,17 @@ export function newDoc(connectionId: string, path: string): NodeDoc {
   };
 }
 
-/** The data as the editor has it. */
+/** Returns the data that the editor shows: the draft if there is one, otherwise the value as it was read. */
 export function dataOf(doc: NodeDoc): NodeData {
   return doc.draft === null ? (doc.base?.data ?? null) : doc.draft.data;
 }
 
 export const isDirty = (doc: NodeDoc): boolean => doc.draft !== null;
 
-/** Why the edit cannot be written in the encoding of its value, if it cannot. */
+/** Returns the error if the draft cannot be represented in the value's text encoding, otherwise null. */
 export const unwritableOf = (doc: NodeDoc): LayeredEdit['unwritable'] => doc.draft?.within?.unwritable ?? null;
 
-/** Same bytes, and null only like null. */
+/** Compares two values byte by byte. Null equals only null, not an empty value. */
 export function sameData(a: NodeData, b: NodeData): boolean {
   if (a === null || b === null) return a === b;
   if (a.length !== b.length) return false;
@@ -69,10 +72,10 @@ export function sameData(a: NodeData, b: NodeData): boolean {
   return true;
 }
 
-/** Two reads of the same write to the same node. */
+/** Returns whether two stats refer to the same data write of the same znode. */
 const sameWrite = (a: Stat, b: Stat): boolean => a.mzxid === b.mzxid && a.czxid === b.czxid;
 
-/** A read came back. */
+/** Applies the result of a read. An unsaved edit is kept, and a newer server value is recorded in `theirs`. */
 export function afterRead(doc: NodeDoc, value: NodeValue): NodeDoc {
   const next: NodeDoc = {
     ...doc,
@@ -88,40 +91,43 @@ export function afterRead(doc: NodeDoc, value: NodeValue): NodeDoc {
     const changed = !sameData(doc.base.data, value.data);
     return { ...rebased(next, value), refreshes: doc.refreshes + (changed ? 1 : 0) };
   }
-  // The server already has what the person typed: there is nothing left to save.
+  // The server already has the edited data, so there is nothing left to save.
   if (sameData(doc.draft.data, value.data)) return rebased(next, value);
   const known = doc.theirs !== null && sameWrite(doc.theirs.stat, value.stat);
   return { ...next, theirs: value, theirsSeen: known && doc.theirsSeen };
 }
 
-/** A read failed. A node that is not there any more is `gone` when it was shown before. */
+/** Applies a failed read. NoNode for a znode that was read before marks the znode as deleted. */
 export function afterReadFailure(doc: NodeDoc, failure: Failure): NodeDoc {
   const idle: NodeDoc = { ...doc, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
   if (failure.code === 'NoNode' && doc.base !== null) return afterGone(idle);
   return { ...idle, failure };
 }
 
-/** The node was deleted. What was shown stays, marked. */
+/** Marks the znode as deleted. The last value that was read stays visible. */
 export function afterGone(doc: NodeDoc): NodeDoc {
   return { ...doc, gone: true, stale: false, theirs: null, conflict: null, failure: null };
 }
 
-/** The person changed the data; back to what was read, the edit is over. */
+/** Applies the user's edit. If the data equals the base value again, the draft is dropped. */
 export function edited(doc: NodeDoc, data: NodeData, within?: LayeredEdit): NodeDoc {
   if (doc.base === null) return doc;
   if (!sameData(data, doc.base.data)) return { ...doc, draft: { data, within } };
   return doc.theirs === null ? { ...doc, draft: null } : rebased({ ...doc, refreshes: doc.refreshes + 1 }, doc.theirs);
 }
 
-/** A Stat came without data. Only what does not speak of the data is taken from it, unless the data is the same. */
+/**
+ * Applies a stat that was read without data. The stat is ignored if the data has changed, because it would not match
+ * the displayed value.
+ */
 export function afterStat(doc: NodeDoc, stat: Stat, read: ReadInfo): NodeDoc {
   if (doc.base === null || !sameWrite(doc.base.stat, stat)) return doc;
-  // An ordinary read says nothing of the leader.
+  // Clear `newest`, because an ordinary read does not prove that the value is as recent as the leader's.
   const { newest: _newest, ...base } = doc.base;
   return { ...doc, base: { ...base, stat, read } };
 }
 
-/** A save ended. What was typed while it ran stays an edit, on top of what was saved. */
+/** Applies the outcome of a save. Changes typed during the save remain as a draft on top of the saved value. */
 export function afterWrite(doc: NodeDoc, sent: NodeData, outcome: WriteOutcome): NodeDoc {
   const next: NodeDoc = { ...doc, busy: 'idle', failure: null };
   switch (outcome.kind) {
@@ -146,14 +152,17 @@ export function afterWrite(doc: NodeDoc, sent: NodeData, outcome: WriteOutcome):
   }
 }
 
-/** The edit is given up for what the server has, or for what was read. */
+/** Discards the edit, and shows the server's newer value if there is one, otherwise the base value. */
 export function reverted(doc: NodeDoc): NodeDoc {
   const value = doc.theirs ?? doc.base;
-  // What was read before is no news.
+  // Returning to the base value does not count as a refresh.
   return value === null ? doc : { ...rebased(doc, value), refreshes: doc.refreshes + (doc.theirs === null ? 0 : 1) };
 }
 
-/** The edit goes on from what the server has now: the next save carries its version. For after a comparison. */
+/**
+ * Makes `value` the base of the edit, so that the next save uses its version. Call this after the user has compared the
+ * two.
+ */
 export function rebasedOnto(doc: NodeDoc, value: NodeValue): NodeDoc {
   const mine = dataOf(doc);
   return edited({ ...doc, base: value, theirs: null, theirsSeen: false, conflict: null }, mine, doc.draft?.within);

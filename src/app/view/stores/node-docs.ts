@@ -1,20 +1,23 @@
-/** The open nodes, each under its connection and path, and what is known about them that no view shows. */
+/**
+ * The registry of open znodes, keyed by connection and path. It holds each znode's editor state and the bookkeeping
+ * that views do not display.
+ */
 
 import { shallowRef, type ShallowRef } from 'vue';
 import { deleteEntry, setEntry } from './map-ref.ts';
 import type { NodeDoc } from './node-doc.ts';
 
-/** What the store knows about a doc beside it. */
+/** The store's internal bookkeeping for one open znode. */
 export interface Upkeep {
-  /** Views that hold it; a doc without any is dropped unless it is edited. */
+  /** The number of views that have the znode open. A znode without views is dropped, unless it has unsaved edits. */
   users: number;
-  /** Views that have it on screen. Behind another tab it is not read again before it is looked at. */
+  /** The number of views in which the znode is visible. A znode in a background tab is not reread until it is shown. */
   active: number;
   readAtMs: number;
-  /** The newest read; answers to older ones are ignored. */
+  /** The ID of the latest read. Replies to earlier reads are ignored. */
   readTicket: number;
   rereadTimer: ReturnType<typeof setTimeout> | null;
-  /** It changed while no view had it on screen. */
+  /** Whether the znode changed while it was not visible in any view. */
   behind: boolean;
 }
 
@@ -22,10 +25,10 @@ export interface NodeDocs {
   readonly docs: ShallowRef<ReadonlyMap<string, NodeDoc>>;
   readonly doc: (connectionId: string, path: string) => NodeDoc | null;
   readonly upkeep: (connectionId: string, path: string) => Upkeep | undefined;
-  /** The upkeep of a doc, made where there is none yet. */
+  /** Returns the bookkeeping for a znode, creating it if necessary. */
   readonly keep: (connectionId: string, path: string) => Upkeep;
   readonly put: (doc: NodeDoc) => void;
-  /** Applies a change to a doc that may have been dropped meanwhile. */
+  /** Updates a znode's editor state. Does nothing if the znode has been dropped in the meantime. */
   readonly change: (connectionId: string, path: string, step: (doc: NodeDoc) => NodeDoc) => void;
   readonly forget: (connectionId: string, path: string) => void;
   readonly of: (connectionId: string) => readonly NodeDoc[];

@@ -1,4 +1,4 @@
-/** Work on nodes that is not an edit of one: creating, and deleting a subtree by its preview. */
+/** Znode operations other than editing: create, rename, and delete a subtree after a preview. */
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
@@ -20,10 +20,13 @@ export interface JobProgress {
   readonly total: number | null;
 }
 
-/** A preview of more nodes than this is cut, and nothing is offered for deletion. */
+/** A delete preview stops at this many znodes, and a truncated preview cannot be confirmed. */
 export const DELETE_NODES_MAX = 100_000;
 
-/** How far running jobs are, by the id that their caller chose. */
+/**
+ * The store for creating, renaming and deleting znodes. It tracks the progress of each operation by a job ID that the
+ * caller supplies.
+ */
 export const useNodeJobsStore = defineStore('nodeJobs', () => {
   const progress = shallowRef<ReadonlyMap<string, JobProgress>>(new Map());
   const running = new Set<string>();
@@ -33,7 +36,7 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
     if (running.has(jobId)) setEntry(progress, jobId, { done, total });
   });
 
-  /** An id for a job, told to the caller before the job begins so that its progress can be shown. */
+  /** Returns a new job ID. The caller needs the ID before the job starts, in order to show its progress. */
   function newJobId(): string {
     return `job-${Date.now().toString(36)}-${++count}`;
   }
@@ -48,10 +51,13 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
     }
   }
 
-  /** @throws ApiError */
+  /** @throws ApiError if the znode cannot be created. */
   const create = (node: NewNode): Promise<CreatedNode> => backend().call('node.create', node);
 
-  /** A node's Stat, or null when it is not there or cannot be had: for a hint beside a form, where a failure is no news. */
+  /**
+   * Returns a znode's stat, or null if the znode does not exist or the call fails. Errors are ignored because the stat
+   * only feeds a hint in a form.
+   */
   async function statOf(connectionId: string, path: string): Promise<Stat | null> {
     try {
       return (await backend().call('node.stat', { connectionId, path }))?.stat ?? null;
@@ -60,13 +66,22 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
     }
   }
 
-  /** Plans a deletion. @throws ApiError */
+  /**
+   * Lists what a deletion would remove.
+   *
+   * @throws ApiError if the call fails.
+   */
   function preview(request: DeleteRequest, jobId: string, signal: AbortSignal): Promise<DeletePreview> {
     const params = { ...request, limit: DELETE_NODES_MAX, jobId };
     return run(jobId, () => backend().call('node.deletePreview', params, { signal }));
   }
 
-  /** Deletes what a preview showed. When cancelled it resolves with what was done until then, where the app can tell. @throws ApiError */
+  /**
+   * Deletes the znodes of a preview. If it is cancelled, it resolves with a report of the work done so far, provided
+   * that the host has one.
+   *
+   * @throws ApiError if the call fails.
+   */
   function remove(
     connectionId: string,
     path: string,
@@ -77,11 +92,20 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
     return run(jobId, () => backend().call('node.delete', { connectionId, path, token, jobId }, { signal }));
   }
 
-  /** What goes along with a node that is renamed. @throws ApiError */
+  /**
+   * Lists what renaming a znode would move along with it.
+   *
+   * @throws ApiError if the call fails.
+   */
   const renamePreview = (connectionId: string, path: string, signal: AbortSignal): Promise<RenamePreview> =>
     backend().call('node.renamePreview', { connectionId, path }, { signal });
 
-  /** @param to the whole new path @throws ApiError */
+  /**
+   * Renames a znode.
+   *
+   * @param to The full new path.
+   * @throws ApiError if the call fails.
+   */
   const rename = async (connectionId: string, path: string, to: string): Promise<void> =>
     void (await backend().call('node.rename', { connectionId, path, to }));
 

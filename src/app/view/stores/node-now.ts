@@ -1,4 +1,7 @@
-/** A node as it stands, read once beside something else, with no watch and no place in the editor. */
+/**
+ * Reads the current state of a znode once, for comparison with another version. No watch is set, and the znode is not
+ * opened in the editor.
+ */
 
 import { defineStore } from 'pinia';
 import type { TransferNode } from '../../contract/jobs.ts';
@@ -6,7 +9,12 @@ import { ApiError } from '../api/api-client.ts';
 import { backend } from './backend.ts';
 
 export const useNodeNowStore = defineStore('nodeNow', () => {
-  /** @returns null where no node is @throws ApiError */
+  /**
+   * Reads a znode's data, stat and ACL.
+   *
+   * @returns Null if the znode does not exist.
+   * @throws ApiError if the read fails for another reason.
+   */
   async function read(connectionId: string, path: string): Promise<TransferNode | null> {
     try {
       const { data, stat } = await backend().call('node.read', { connectionId, path, watch: false });

@@ -1,4 +1,4 @@
-/** How open nodes are read, and read again when the server says that they changed. */
+/** Reads open znodes, and rereads them when a watch reports a change. */
 
 import { parentPath } from '../../../core/model/zpath.ts';
 import type { EventPayload } from '../../contract/contract.ts';
@@ -9,19 +9,28 @@ import { backend, failureOf, isCancelled } from './backend.ts';
 import { afterGone, afterRead, afterReadFailure, afterStat, isDirty, newDoc, type NodeDoc } from './node-doc.ts';
 import type { NodeDocs } from './node-docs.ts';
 
-/** A node whose watch fires all the time is read at most this often. */
+/** A znode whose watch fires constantly is reread at most this often. */
 const REREAD_INTERVAL_MS = 250;
 
 export interface NodeReading {
-  /** Shows a node: reads it unless it is there. Each call is answered by one `release`. */
+  /**
+   * Opens a znode for a view, and reads it unless it is already loaded. Each call must be paired with one `release`.
+   */
   readonly open: (connectionId: string, path: string) => void;
-  /** A view came on screen again (it begins there), or went behind another one. */
+  /** Reports that a view has become visible or hidden. A view starts as visible. */
   readonly setActive: (connectionId: string, path: string, active: boolean) => void;
-  /** A view is gone. An edited doc stays until it is saved or given up. */
+  /**
+   * Reports that a view was closed. A znode with unsaved edits stays in the store until they are saved or discarded.
+   */
   readonly release: (connectionId: string, path: string) => void;
-  /** Reads a node, leaving a watch. What comes never replaces an edit. */
+  /** Reads a znode and sets a watch. The result never replaces an unsaved edit. */
   readonly read: (connectionId: string, path: string) => Promise<void>;
-  /** The same, once the server has caught up with the leader; shows the node where it is not open yet. @returns null where it failed */
+  /**
+   * Like `read`, but first waits for the server to catch up with the leader. Adds the znode to the store if it is not
+   * open.
+   *
+   * @returns Null if the read failed.
+   */
   readonly readNewest: (connectionId: string, path: string) => Promise<NodeValue | null>;
   readonly onStale: (event: EventPayload<'tree.stale'>) => void;
 }
@@ -63,7 +72,7 @@ export function createNodeReading(nodes: NodeDocs): NodeReading {
     onStale({ connectionId, path, what }) {
       const doc = nodes.doc(connectionId, path);
       if (what === 'children') {
-        // A child may have come back: its own deletion took its watch away.
+        // A deleted child may have been recreated. Its own watch cannot report that, because the deletion consumed it.
         for (const entry of nodes.of(connectionId))
           if (entry.gone && parentPath(entry.path) === path) rereadSoon(entry);
       }
@@ -91,7 +100,7 @@ async function readNode(
   try {
     const value = await backend().call('node.read', { connectionId, path, watch: true, ...(newest ? { newest } : {}) });
     if (ticket !== own.readTicket) return value;
-    // What was typed a moment ago is an edit, and not to be replaced.
+    // Flush text that was just typed, so that it counts as an edit and is not overwritten by the read.
     settleEdits();
     nodes.change(connectionId, path, (before) => afterRead(before, value));
     return value;
@@ -121,7 +130,8 @@ async function readStat(nodes: NodeDocs, connectionId: string, path: string): Pr
       found === null ? afterGone(before) : afterStat(before, found.stat, found.read),
     );
   } catch (thrown) {
-    // The Stat stays as it was read, with its time beside it; the connection's state says the rest.
+    // Report only bugs. Otherwise the old stat stays visible with its read time, and the connection status shows the
+    // problem.
     const failure = failureOf(thrown);
     if (!isCancelled(thrown) && failure.kind === 'bug')
       nodes.change(connectionId, path, (before) => ({ ...before, failure }));

@@ -1,4 +1,4 @@
-/** How edits of open nodes are made, saved, compared and given up. */
+/** Applies, saves, compares and discards the edits of open znodes. */
 
 import type { Stat } from '../../../core/model/stat.ts';
 import { settleEdits } from '../base/pending-edits.ts';
@@ -21,27 +21,30 @@ import type { NodeReading } from './node-reading.ts';
 
 export interface NodeWriting {
   readonly edit: (connectionId: string, path: string, data: NodeData, within?: LayeredEdit) => void;
-  /** Saves the edit with the version it began from. @returns whether it was written */
+  /** Saves the edit, conditional on the version that it started from. Returns whether the data was written. */
   readonly save: (connectionId: string, path: string) => Promise<boolean>;
-  /** After a comparison: saves the edit over the value that was compared, and no newer one. @returns whether it was written */
+  /**
+   * Saves the edit over the conflicting value that the user compared it with, but never over a newer one. Returns
+   * whether the data was written.
+   */
   readonly overwrite: (connectionId: string, path: string) => Promise<boolean>;
-  /** Gives the edit up: for the server's newer value where there is one, else for what was read. */
+  /** Discards the edit, and shows the server's newer value if there is one, otherwise the value as it was read. */
   readonly revert: (connectionId: string, path: string) => void;
-  /** The person has seen that the server has another value and goes on editing. */
+  /** Records that the user has seen the server's newer value and wants to keep editing. */
   readonly keepEditing: (connectionId: string, path: string) => void;
-  /** Opens the comparison of the edit with what the server has. */
+  /** Opens the dialog that compares the edit with the server's value. */
   readonly compare: (connectionId: string, path: string) => void;
   /**
    * Recreates a deleted znode as a persistent one, with the data in the editor and the ACL that the user confirmed.
    *
-   * @returns null if it failed; the doc then has the failure
+   * @returns Null on failure, in which case the editor state holds the error.
    */
   readonly createAgain: (connectionId: string, path: string, acls: NewNodeAcls) => Promise<CreatedNode | null>;
   readonly dismissFailure: (connectionId: string, path: string) => void;
 }
 
 export function createNodeWriting(nodes: NodeDocs, reading: Pick<NodeReading, 'read'>): NodeWriting {
-  /** The doc with all that is on screen. */
+  /** Returns the editor state after flushing any pending edits into it. */
   const settled = (connectionId: string, path: string): NodeDoc | null => {
     settleEdits();
     return nodes.doc(connectionId, path);
@@ -59,7 +62,7 @@ export function createNodeWriting(nodes: NodeDocs, reading: Pick<NodeReading, 'r
       return doc !== null && over !== null ? write(nodes, doc, over.stat) : Promise.resolve(false);
     },
     revert(connectionId, path) {
-      // What is told later would bring the edit back.
+      // Flush first, because a delayed change event would otherwise restore the edit.
       settleEdits();
       nodes.change(connectionId, path, reverted);
       dropIfUnused(nodes, connectionId, path);
@@ -95,7 +98,7 @@ async function write(nodes: NodeDocs, doc: NodeDoc, { version, czxid, ctime }: S
 
 type Outcome = Parameters<typeof afterWrite>[2];
 
-/** Runs one write of the doc's data. @returns whether it was written */
+/** Writes the editor's current data with `send`, and returns whether it was written. */
 async function saving(nodes: NodeDocs, doc: NodeDoc, send: (data: NodeData) => Promise<Outcome>): Promise<boolean> {
   const { connectionId, path } = doc;
   if (unwritableOf(doc) !== null) return false;
@@ -103,7 +106,7 @@ async function saving(nodes: NodeDocs, doc: NodeDoc, send: (data: NodeData) => P
   nodes.put({ ...doc, busy: 'saving', failure: null });
   try {
     const outcome = await send(sent);
-    // A read that was asked for before the write must not bring the old value back.
+    // Invalidate reads that started before the write, so that they cannot restore the old value.
     const own = nodes.upkeep(connectionId, path);
     if (own !== undefined) own.readTicket++;
     nodes.change(connectionId, path, (before) => afterWrite(before, sent, outcome));
@@ -115,7 +118,7 @@ async function saving(nodes: NodeDocs, doc: NodeDoc, send: (data: NodeData) => P
   }
 }
 
-/** Drops a doc that no view holds, once nothing of it is edited. */
+/** Drops a znode from the store if no view has it open and it has no unsaved edits. */
 function dropIfUnused(nodes: NodeDocs, connectionId: string, path: string): void {
   const own = nodes.upkeep(connectionId, path);
   const doc = nodes.doc(connectionId, path);

@@ -1,7 +1,6 @@
 /**
- * Open nodes: their data, the edits on it, and how both keep up with the server. The rules are in node-doc.ts, the
- * calls in node-reading.ts and node-writing.ts. Must hold: for a node, only the newest read counts and one write
- * runs at a time.
+ * The store for open znodes. It holds their data and edits, and keeps them in sync with the server. For each znode,
+ * only the latest read is applied, and only one write runs at a time.
  */
 
 import { defineStore } from 'pinia';
@@ -31,7 +30,7 @@ export const useNodeStore = defineStore('node', () => {
     return found !== null && isDirty(found);
   }
 
-  /** Reads what this session was not let at, after it got other credentials. */
+  /** Rereads the open znodes that failed with NoAuth. Call this after adding credentials to the session. */
   async function readDenied(connectionId: string): Promise<void> {
     const denied = nodes.of(connectionId).filter(({ failure }) => failure?.code === 'NoAuth');
     await Promise.all(denied.map(({ path }) => reading.read(connectionId, path)));
@@ -41,13 +40,14 @@ export const useNodeStore = defineStore('node', () => {
   onConnectionClosed((connectionId) => {
     for (const entry of nodes.of(connectionId)) nodes.forget(connectionId, entry.path);
   });
-  // What changed while there was no connection told nobody: read again what is open.
+  // Changes made while disconnected were not reported, so reread the open znodes after connecting.
   watch(
     () => connections.standing,
     (now, before) => {
       for (const [id, session] of now) {
         if (before.get(id) === session) continue;
-        // An edit is compared at once, whatever is refreshed by itself: a new session may be one to another ensemble.
+        // Reread edited znodes immediately, even if live refresh is off, because a new session may belong to a
+        // different ensemble.
         for (const entry of nodes.of(id)) {
           if (isDirty(entry)) void reading.read(id, entry.path);
           else reading.onStale({ connectionId: id, path: entry.path, what: 'created' });
@@ -55,7 +55,7 @@ export const useNodeStore = defineStore('node', () => {
       }
     },
   );
-  // A tab closed by the person takes its edit with it; the workbench has asked.
+  // Closing a tab discards its edit. The workbench has already asked the user to confirm.
   onTabClosed((connectionId, path) => {
     if (isNodeDirty(connectionId, path)) writing.revert(connectionId, path);
   });

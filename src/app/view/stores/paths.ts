@@ -1,6 +1,6 @@
 /**
- * Names for completing paths. In: a parent. Out: its children's names: from the tree where it lists them already, else
- * by one call, kept for a few seconds; a wide node is not listed for this.
+ * Provides child names for path completion. Names come from the tree if it has already listed them. Otherwise they are
+ * fetched and cached for a few seconds. A znode with very many children is not listed.
  */
 
 import { defineStore } from 'pinia';
@@ -17,9 +17,9 @@ import { useWorkbenchStore } from './workbench.ts';
 
 const KEPT_MS = 10_000;
 const KEPT_MAX = 50;
-/** More names cannot be gone through between two keys. */
+/** Matching more paths than this would take longer than the time between two keystrokes. */
 const KNOWN_MAX = 120_000;
-/** More children than this are no help while typing. */
+/** A znode with more children than this gets no suggestions, because they would not be useful. */
 const WIDE_ABOVE = 20_000;
 
 export type PathNames =
@@ -48,7 +48,7 @@ export const usePathsStore = defineStore('paths', () => {
     }
   }
 
-  /** The names of a node's children. Never throws; a cancelled call gives a failure of kind `cancelled`. */
+  /** Returns the names of a znode's children. Never throws: a cancelled call gives a failure of kind `cancelled`. */
   async function namesOf(connectionId: string, path: string, signal: AbortSignal): Promise<PathNames> {
     const { model } = tree.of(connectionId);
     const place = model.locate(path);
@@ -65,7 +65,10 @@ export const usePathsStore = defineStore('paths', () => {
     return found;
   }
 
-  /** Favourites, nodes opened or found lately, and what the tree has listed, the narrow branches first. It asks nobody. */
+  /**
+   * Yields the paths that are known without a request: favourites, recent znodes, search hits, and then the tree's
+   * listings, smallest first.
+   */
   function* known(connectionId: string): Generator<string> {
     const desk = useWorkbenchStore().desk(connectionId);
     yield* [

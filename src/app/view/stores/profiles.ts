@@ -1,4 +1,4 @@
-/** Saved connections, as the app knows them: a copy kept current by `profiles.changed`. */
+/** The saved connections. The store mirrors the host's list, and is updated by the `profiles.changed` event. */
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
@@ -7,7 +7,10 @@ import type { Failure } from '../../contract/shapes.ts';
 import { randomId } from '../base/random-id.ts';
 import { backend, failureOf } from './backend.ts';
 
-/** A profile as the dialog edits it; secrets are never part of what is read back. */
+/**
+ * Converts a profile to a draft for the connection dialog. The draft has no secrets, because the UI can never read
+ * them.
+ */
 export function draftOf(profile: Profile): ProfileDraft {
   const { id, name, group, colour, environment, readOnly, connectString } = profile;
   const { sessionTimeoutMs, connectTimeoutMs, canBeReadOnly, juteMaxBuffer, access } = profile;
@@ -28,7 +31,7 @@ export function draftOf(profile: Profile): ProfileDraft {
   };
 }
 
-/** The draft of a connection that is not saved yet. */
+/** Creates the draft for a new connection, with default settings. */
 export function newDraft(): ProfileDraft {
   return { ...PROFILE_DEFAULTS, id: null, auth: [] };
 }
@@ -63,7 +66,7 @@ export const useProfilesStore = defineStore('profiles', () => {
     await load();
   }
 
-  /** @throws ApiError */
+  /** @throws ApiError if the profile cannot be saved. */
   async function save(draft: ProfileDraft): Promise<Profile> {
     const saved = await backend().call('profiles.save', draft);
     const others = profiles.value.filter(({ id }) => id !== saved.id);
@@ -71,13 +74,18 @@ export const useProfilesStore = defineStore('profiles', () => {
     return saved;
   }
 
-  /** @throws ApiError */
+  /** @throws ApiError if the profile cannot be removed. */
   async function remove(id: string): Promise<void> {
     await backend().call('profiles.remove', { id });
     take(profiles.value.filter((profile) => profile.id !== id));
   }
 
-  /** Walks the layers of a draft; `onStep` hears each step as it goes. @throws ApiError */
+  /**
+   * Runs the connection test for a draft.
+   *
+   * @param onStep Receives each step as it progresses.
+   * @throws ApiError if the test cannot be run.
+   */
   async function test(
     draft: ProfileDraft,
     onStep: (index: number, step: TestStep) => void,

@@ -1,11 +1,14 @@
-/** Questions that the way to a server asks: a password, a host's key. This view shows one at a time, and only what no other view shows. */
+/**
+ * Prompts that arise while a route to a server is opened, such as an SSH password or a host key confirmation. A window
+ * shows one prompt at a time, and only a prompt that no other window has claimed.
+ */
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
 import type { Question } from '../../contract/questions.ts';
 import { backend } from './backend.ts';
 
-/** A window that is in front takes a question before one that nobody sees. */
+/** A hidden window waits this long before it claims a prompt, so that a visible window gets the prompt first. */
 const HIDDEN_WAITS_MS = 1_500;
 
 export const useQuestionsStore = defineStore('questions', () => {
@@ -24,7 +27,8 @@ export const useQuestionsStore = defineStore('questions', () => {
     if (document.hidden) await new Promise((resolve) => setTimeout(resolve, HIDDEN_WAITS_MS));
     for (const { id } of questions) {
       if (shown.value !== null) return;
-      // Two answers may cross: a question that is taken and not shown would wait for ever.
+      // Replies to concurrent claims can arrive out of order. A prompt that is claimed but not shown would never be
+      // answered.
       if (await backend().call('questions.take', { id })) {
         shownId.value = id;
         return;
@@ -32,7 +36,12 @@ export const useQuestionsStore = defineStore('questions', () => {
     }
   }
 
-  /** @param text null: the person gives up @throws ApiError */
+  /**
+   * Sends the user's answer to a prompt.
+   *
+   * @param text The answer, or null if the user cancelled.
+   * @throws ApiError if the call fails.
+   */
   async function answer(id: string, text: string | null, keep: boolean): Promise<void> {
     await backend().call('questions.answer', { id, answer: text, keep });
   }

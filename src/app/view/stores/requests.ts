@@ -1,4 +1,4 @@
-/** Every request of each connection, as the app tells it. */
+/** The request log of each connection, mirrored from the host. */
 
 import { defineStore } from 'pinia';
 import { REQUEST_ENTRIES_MAX, type RequestEntry } from '../../contract/watches.ts';
@@ -15,12 +15,12 @@ export interface RequestTotals {
   readonly failed: number;
   readonly bytesOut: number;
   readonly bytesIn: number;
-  /** Of those that were answered; null when there is none. */
+  /** The average latency of the requests that got a reply, or null if none did. */
   readonly averageMs: number | null;
   readonly slowestMs: number | null;
 }
 
-/** Sums over the rows shown. */
+/** Computes the totals of the given rows, ignoring gap rows. */
 export function totalsOf(rows: readonly RequestRow[]): RequestTotals {
   let requests = 0;
   let failed = 0;
@@ -51,7 +51,11 @@ export const useRequestsStore = defineStore('requests', () => {
   backend().onLinkState((link) => link.kind === 'open' && tracker.catchUp());
   onConnectionClosed(tracker.drop);
 
-  /** Begins to keep a connection's requests. @throws ApiError */
+  /**
+   * Starts tracking a connection's requests.
+   *
+   * @throws ApiError if the earlier requests cannot be loaded.
+   */
   const track = (connectionId: string): Promise<void> => tracker.track(connectionId);
 
   const log = (connectionId: string): EntryLog<RequestEntry> => tracker.logs.value.get(connectionId) ?? EMPTY_LOG;

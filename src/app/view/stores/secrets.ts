@@ -1,7 +1,7 @@
 /**
- * Asks for the secrets that a connection needs and that are not stored. In: any call that the app refused for want of
- * them. Out: the same call again once they are given. Must hold: whatever opens a session asks, since it is the answer
- * of the app that makes the question, and no place in the view.
+ * Prompts the user for secrets that a connection needs but that are not stored, and then retries the call that failed.
+ * The prompt is triggered by the host's SecretsMissing error rather than by a component, so it covers every call that
+ * opens a session.
  */
 
 import { defineStore } from 'pinia';
@@ -10,7 +10,7 @@ import type { Need } from '../../contract/connections.ts';
 import { ApiError, type Api } from '../api/api-client.ts';
 import { backend } from './backend.ts';
 
-/** What is asked now. */
+/** The prompt for the missing secrets of one profile. */
 export interface SecretsQuestion {
   readonly profileId: string;
   readonly name: string;
@@ -19,7 +19,10 @@ export interface SecretsQuestion {
 
 type Ask = (profileId: string, name: string) => Promise<boolean>;
 
-/** The api, whose calls ask for what is missing and go on; given up, they fail as cancelled. */
+/**
+ * Wraps the API client so that a call which lacks secrets prompts for them and is retried. If the user cancels the
+ * prompt, the call fails as cancelled.
+ */
 export function askingForSecrets(api: Api, ask: Ask): Api {
   const call: Api['call'] = async (name, params, options) => {
     for (;;) {
@@ -54,12 +57,16 @@ const givenUp = ({ failure }: ApiError): ApiError => new ApiError({ ...failure, 
 
 export const useSecretsStore = defineStore('secrets', () => {
   const question = shallowRef<SecretsQuestion | null>(null);
-  /** By profile: two calls for one profile are one question. */
+  /** The pending prompts by profile ID, so that concurrent calls for one profile share a prompt. */
   const asked = new Map<string, Promise<boolean>>();
   let turn: Promise<unknown> = Promise.resolve();
   let settle: (given: boolean) => void = () => undefined;
 
-  /** What a profile needs and is not stored. @throws ApiError */
+  /**
+   * Returns the secrets that a profile needs but that are not stored.
+   *
+   * @throws ApiError if the call fails.
+   */
   const needsOf = (profileId: string): Promise<readonly Need[]> => backend().call('connections.needs', { profileId });
 
   async function askNow(profileId: string, name: string): Promise<boolean> {
@@ -74,7 +81,12 @@ export const useSecretsStore = defineStore('secrets', () => {
     });
   }
 
-  /** Asks, one profile after the other. @returns false when the person gave it up @throws ApiError */
+  /**
+   * Prompts for a profile's secrets. Prompts for different profiles are shown one after another.
+   *
+   * @returns False if the user cancelled.
+   * @throws ApiError if the required secrets cannot be determined.
+   */
   function ask(profileId: string, name: string): Promise<boolean> {
     const pending = asked.get(profileId);
     if (pending !== undefined) return pending;
@@ -84,7 +96,12 @@ export const useSecretsStore = defineStore('secrets', () => {
     return mine;
   }
 
-  /** Hands over what was typed, by need; what is not there is left out. @throws ApiError */
+  /**
+   * Sends the entered secrets to the host.
+   *
+   * @param typed The secrets by ID. The connection is opened without any secret that is missing from the map.
+   * @throws ApiError if the call fails.
+   */
   async function give(typed: ReadonlyMap<string, string>, keep: boolean): Promise<void> {
     const { value: asking } = question;
     if (asking === null) return;
@@ -94,7 +111,10 @@ export const useSecretsStore = defineStore('secrets', () => {
   }
 
   const giveUp = (): void => settle(false);
-  /** Something else may have brought what is asked for: the call is made again, and asks for what it still lacks. */
+  /**
+   * Retries the call, because the secrets may have become available another way. The call prompts again for any that
+   * are still missing.
+   */
   const lookAgain = (): void => settle(true);
 
   return { question, needsOf, ask, give, giveUp, lookAgain };

@@ -1,4 +1,4 @@
-/** The health of each ensemble that is open or runs here: one judgement, for every place that tells it. */
+/** Computes the health of each connected or local ensemble in one place, so that all views show the same status. */
 
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
@@ -29,18 +29,18 @@ export interface StatusAlarm {
 export const alarmSources = defineExtensionPoint<(connectionId: string) => readonly StatusAlarm[]>();
 
 export interface HealthView extends EnsembleStatus {
-  /** The firing alarms, without those whose servers have already recovered. */
+  /** The firing alerts, except those whose servers have already recovered. */
   readonly alarms: readonly StatusAlarm[];
-  /** The colour for quorum and alarms together. `health.tone` covers only the quorum. */
+  /** The colour for the quorum state and the alerts together. `health.tone` covers only the quorum. */
   readonly tone: EnsembleHealth['tone'];
-  /** When the servers were asked, where that is longer ago than it should be: nobody asks any more. */
+  /** The time of the last poll if the status is stale because polling has stopped, or null if it is current. */
   readonly oldSinceMs: number | null;
 }
 
-/** Three slow rounds. */
+/** A status is stale after three slow poll intervals. */
 const OLD_AFTER_MS = 60_000;
 
-/** The colour of an ensemble. It is never green while an alarm is active. */
+/** Returns the tone that colours an ensemble's status. It is never green while an alert is firing. */
 function rateTone({ tone }: EnsembleHealth, active: readonly StatusAlarm[]): EnsembleHealth['tone'] {
   if (tone === 'bad' || active.length === 0) return tone;
   return active.some(({ isCritical }) => isCritical) ? 'bad' : 'warning';
@@ -53,7 +53,7 @@ export const useHealthStore = defineStore('health', () => {
 
   const byConnection = computed<ReadonlyMap<string, HealthView>>(() => {
     const out = new Map<string, HealthView>();
-    // Without the app behind this page, nothing is known.
+    // No status is known while the renderer has no link to the backend.
     if (app.link.kind !== 'open') return out;
     for (const { connectionId, profileId } of connections.list) {
       const { status, cameMs } = cluster.of(connectionId);
@@ -76,16 +76,21 @@ export const useHealthStore = defineStore('health', () => {
     return out;
   });
 
-  /** Null until its servers were asked, and while nobody can know. */
+  /** Returns the health of a connection, or null before the first poll and while the backend is unreachable. */
   const of = (connectionId: string): HealthView | null => byConnection.value.get(connectionId) ?? null;
 
-  /** Of a saved connection: only when it is open, since nothing is connected to unasked. */
+  /**
+   * Returns the health of a saved connection, or null if it is not open. The app never connects only to check health.
+   */
   function ofProfile(profileId: string): HealthView | null {
     const open = connections.list.find((state) => state.profileId === profileId);
     return open === undefined ? null : of(open.connectionId);
   }
 
-  /** Of local servers, open or not; null when none of them runs. */
+  /**
+   * Returns the health of a local ensemble, whether or not a connection to it is open, or null if none of its servers
+   * is running.
+   */
   function ofLab(lab: LocalEnsembleInfo): HealthView | null {
     const facts = app.link.kind === 'open' ? factsOfLab(lab) : null;
     if (facts === null) return null;
@@ -94,7 +99,7 @@ export const useHealthStore = defineStore('health', () => {
     return { ...ensemble, alarms, tone: rateTone(ensemble.health, alarms), oldSinceMs: null };
   }
 
-  /** The state of one server of an open connection. */
+  /** Returns the state of one server of an open connection. */
   const stateOf = (profileId: string, server: string): ServerState =>
     ofProfile(profileId)?.states.get(server) ?? 'pending';
 

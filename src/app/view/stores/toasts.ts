@@ -1,4 +1,4 @@
-/** Short messages in the corner: what was done, and what failed where no place on screen shows it. */
+/** Toast notifications. They confirm actions, and report errors that have no other place in the UI. */
 
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
@@ -10,7 +10,10 @@ export interface Toast {
   readonly tone: 'info' | 'success' | 'error';
   readonly text: string;
   readonly failure?: Failure | undefined;
-  /** What it is about: it is named where several are open, and does not stand over another one. Failures do. */
+  /**
+   * The connection that the toast refers to. The toast names it when several are open, and is hidden while another
+   * connection is shown. Errors are always shown.
+   */
   readonly connectionId?: string | undefined;
   readonly action?: { readonly label: string; readonly run: () => void } | undefined;
 }
@@ -18,10 +21,13 @@ export interface Toast {
 const SHOWN_MAX = 4;
 const STAYS_MS = 4_000;
 const STAYS_WITH_ACTION_MS = 20_000;
-/** While somebody reads or is about to press a button in them. */
+/** How often dismissal is retried while the user is reading the toasts or is about to click a button in one. */
 const LOOKS_AGAIN_MS = 1_500;
 
-/** What was done, whatever it was done to: `Saved /a, version 2` and `Saved /b, version 9` are the same. */
+/**
+ * Removes paths, quoted names and numbers from a message, so that `Saved /a, version 2` and `Saved /b, version 9` count
+ * as the same toast.
+ */
 export const actionOf = (text: string): string => text.replaceAll(/\/\S*|“[^”]*”|\d[\d.,]*/g, '…');
 
 const isSame = (one: Omit<Toast, 'id'>, other: Omit<Toast, 'id'>): boolean =>
@@ -29,11 +35,11 @@ const isSame = (one: Omit<Toast, 'id'>, other: Omit<Toast, 'id'>): boolean =>
 
 export const useToastsStore = defineStore('toasts', () => {
   const toasts = ref<readonly Toast[]>([]);
-  /** Somebody is at them: none goes meanwhile. */
+  /** True while the user is interacting with the toasts. No toast is dismissed automatically during that time. */
   const held = ref<boolean>(false);
   let last = 0;
 
-  /** Takes the place of what was said when the same was done last. */
+  /** Adds a toast, replacing any earlier toast for the same kind of action. */
   function add(toast: Omit<Toast, 'id'>): number {
     const id = ++last;
     toasts.value = [...toasts.value.filter((other) => !isSame(other, toast)), { ...toast, id }].slice(-SHOWN_MAX);
@@ -48,7 +54,7 @@ export const useToastsStore = defineStore('toasts', () => {
     setTimeout(() => (held.value ? dismissAfter(id, LOOKS_AGAIN_MS) : dismiss(id)), ms);
   }
 
-  /** Says something that goes away by itself. */
+  /** Shows a toast that disappears automatically. */
   function say(
     text: string,
     tone: 'info' | 'success' = 'success',
@@ -59,12 +65,16 @@ export const useToastsStore = defineStore('toasts', () => {
     dismissAfter(id, action === undefined ? STAYS_MS : STAYS_WITH_ACTION_MS);
   }
 
-  /** Says something that stays until it is dismissed. @returns what `dismiss` takes */
+  /** Shows a toast that stays until it is dismissed. Returns the ID to pass to `dismiss`. */
   function note(text: string, action?: Toast['action'], connectionId?: string): number {
     return add({ tone: 'info', text, action, connectionId });
   }
 
-  /** Shows what a call threw, until it is dismissed; a cancelled call says nothing. @param doing what failed */
+  /**
+   * Shows an error until it is dismissed. A cancelled call shows nothing.
+   *
+   * @param title Describes the action that failed.
+   */
   function fail(doing: string, thrown: unknown, connectionId?: string): void {
     if (!isCancelled(thrown)) add({ tone: 'error', text: doing, failure: failureOf(thrown), connectionId });
   }

@@ -1,4 +1,7 @@
-/** The trees of all open connections: made when a connection is first shown, dropped when it is closed. */
+/**
+ * Holds the tree of each open connection. A tree is created when its connection is first shown, and dropped when the
+ * connection closes.
+ */
 
 import { defineStore } from 'pinia';
 import { effectScope, watch, type EffectScope } from 'vue';
@@ -17,7 +20,10 @@ export { nearestAbove } from './tree/existence.ts';
 export { pathOfKey } from './tree/row-keys.ts';
 export type { TreeSession } from './tree/tree-session.ts';
 
-/** Makes the tree of a connection, and keeps it in step with the connection's state. Call it in a scope of its own. */
+/**
+ * Creates the tree of a connection and keeps it in sync with the connection's state. Call this inside a dedicated
+ * effect scope.
+ */
 function makeSession(connectionId: string): TreeSession {
   const app = useAppStore();
   const connections = useConnectionsStore();
@@ -45,7 +51,7 @@ function makeSession(connectionId: string): TreeSession {
       const isFine = state !== undefined && healthOf(state) === 'fine';
       if (isFine && (!wasFine || sessionId !== state.sessionId)) {
         if (sessionId === null) void tree.start(expanded, roots);
-        // Another session has none of the watches that the first one left.
+        // A new session has none of the previous session's watches, so everything must be listed again.
         else if (sessionId !== state.sessionId) void tree.refreshAll();
         else tree.recover();
         ({ sessionId } = state);
@@ -62,32 +68,34 @@ export const useTreeStore = defineStore('tree', () => {
   const workbench = useWorkbenchStore();
   const sessions = new Map<string, { readonly tree: TreeSession; readonly scope: EffectScope }>();
 
-  /** The tree of an open connection. */
+  /** Returns the tree of an open connection, creating it on first use. */
   function of(connectionId: string): TreeSession {
     const known = sessions.get(connectionId);
     if (known !== undefined) return known.tree;
-    // Not of the component that happened to ask first: the tree outlives it.
+    // Use a detached scope, because the tree outlives the component that first requests it.
     const scope = effectScope(true);
     const tree = scope.run(() => makeSession(connectionId)) as TreeSession;
     sessions.set(connectionId, { tree, scope });
     return tree;
   }
 
-  /** Opens the node of a path that a person gave, and shows it in the tree. */
+  /** Opens the znode at a path that the user entered, and reveals it in the tree. */
   async function goTo(connectionId: string, given: string): Promise<void> {
     const path = await pathMeant(connectionId, connections.byId.get(connectionId)?.chroot ?? '', given);
     workbench.openNode(connectionId, path);
     await of(connectionId).reveal(path);
   }
 
-  /** Said by whoever created or deleted a node here. */
+  /** Tells the tree that this app has created or deleted a znode. */
   function nodeChanged(connectionId: string, path: string): void {
     sessions.get(connectionId)?.tree.nodeChanged(path);
   }
 
   /**
-   * To be called before nodes are deleted here, each with all below it. @returns to be called when they are gone: closes
-   * their tabs, but for those with unsaved edits, and goes on to the next sibling of the one that was open
+   * Prepares for the deletion of subtrees. Call this before deleting them.
+   *
+   * @returns A function to call after the deletion. It closes their tabs, except those with unsaved edits, and moves to
+   *   the next sibling of the znode that was open.
    */
   function leaving(connectionId: string, paths: readonly string[]): () => void {
     const tree = of(connectionId);
@@ -105,14 +113,14 @@ export const useTreeStore = defineStore('tree', () => {
     };
   }
 
-  /** Follows what the app tells. */
+  /** Subscribes to the host's events that affect the trees. */
   function start(): void {
     const api = backend();
     api.on('tree.stale', ({ connectionId, path, what }) => sessions.get(connectionId)?.tree.stale({ path, what }));
     let opened = api.linkState.opened;
     api.onLinkState((link) => {
       if (link.kind !== 'open') return;
-      // Events may have been missed while the page had no host.
+      // Events may have been missed while the link to the host was down.
       if (opened > 0 && link.opened > opened) for (const { tree } of sessions.values()) void tree.refreshAll();
       ({ opened } = link);
     });

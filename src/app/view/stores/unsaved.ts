@@ -1,4 +1,7 @@
-/** Which nodes have edits that are not saved, as it is on screen now: for questions before something closes. */
+/**
+ * Reports which znodes have unsaved edits, including text that was only just typed. The confirmations before closing a
+ * tab, connection or window use it.
+ */
 
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
@@ -30,7 +33,7 @@ export const useUnsavedStore = defineStore('unsaved', () => {
     const inView = listUnsavedInView(connectionId, path);
     if (inView !== undefined) return inView.length > 0;
     const dirty = nodes.isNodeDirty(connectionId, path) || acls.isAclDirty(connectionId, path);
-    // The tab learns it with the next drawing, and may be asked before.
+    // Update the tab's flag now. It would otherwise change on the next render, and may be checked before that.
     workbench.setDirty(connectionId, path, dirty);
     return dirty;
   }
@@ -43,7 +46,7 @@ export const useUnsavedStore = defineStore('unsaved', () => {
 
   const any = (): boolean => connections.list.some(({ connectionId }) => of(connectionId).length > 0);
 
-  /** How many, as the tabs know it. */
+  /** The number of tabs that are marked as having unsaved edits. */
   const count = computed(
     () =>
       connections.list.flatMap(({ connectionId }) => workbench.tabsOf(connectionId)).filter(({ dirty }) => dirty)

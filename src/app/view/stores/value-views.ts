@@ -1,14 +1,17 @@
-/** How somebody chose to look at values, kept by the window for each saved connection and kind of path. */
+/**
+ * Remembers how the user chose to view values. Preferences are kept in localStorage for each saved connection and path
+ * pattern.
+ */
 
 import { LAYER_NAMES, type LayerName } from '../../../core/values/layers.ts';
 import { READER_NAMES, type ReaderName } from '../../../core/values/readers.ts';
 import { VIEW_MODES, type ViewMode } from '../editor/value/view-mode.ts';
 
-/** Ways to look at the same text. */
+/** The ways to display a text value: as stored, pretty-printed, or as a table. */
 export const LOOKS = ['stored', 'formatted', 'table'] as const;
 export type Look = (typeof LOOKS)[number];
 
-/** What is left out is recognised from the value. */
+/** The user's choices for viewing a value. A field that is omitted is detected from the value. */
 export interface ViewChoice {
   readonly mode?: ViewMode | undefined;
   readonly look?: Look | undefined;
@@ -23,7 +26,10 @@ const VERSION = 1;
 const KINDS_MAX = 200;
 const IDS = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{16,}|\d+/gi;
 
-/** Paths are of one kind when they have the same first name and depth, and the same last name but for numbers and ids. */
+/**
+ * Reduces a path to a pattern. Paths share a pattern if they have the same first segment, the same depth, and the same
+ * last segment apart from numbers and IDs.
+ */
 export const kindOfPath = (path: string): string =>
   path
     .split('/')
@@ -55,11 +61,11 @@ function load(profileId: string, storage: Kept): Map<string, unknown> {
   }
 }
 
-/** What was chosen last for a path of this kind. */
+/** Returns the preference that was last saved for a path with the same pattern. */
 export const rememberedView = (profileId: string, path: string, storage: Kept = localStorage): ViewChoice =>
   choiceOf(load(profileId, storage).get(kindOfPath(path)));
 
-/** The oldest choices make room. */
+/** Saves a preference for a path's pattern. The oldest preferences are dropped when the limit is reached. */
 export function rememberView(profileId: string, path: string, choice: ViewChoice, storage: Kept = localStorage): void {
   const kinds = load(profileId, storage);
   kinds.delete(kindOfPath(path));
@@ -70,6 +76,6 @@ export function rememberView(profileId: string, path: string, choice: ViewChoice
       JSON.stringify({ version: VERSION, kinds: Object.fromEntries([...kinds].slice(-KINDS_MAX)) }),
     );
   } catch {
-    // Then it holds while the node is open.
+    // Without storage, the preference lasts only while the znode is open.
   }
 }

@@ -1,4 +1,4 @@
-/** The watches that a person set, by connection. */
+/** The watches that the user has set, by connection. */
 
 import { defineStore } from 'pinia';
 import type { WatchInfo } from '../../contract/watches.ts';
@@ -13,17 +13,21 @@ export const useWatchesStore = defineStore('watches', () => {
 
   backend().on('watches.changed', ({ connectionId, watches }) => put(connectionId, watches));
 
-  /** Reads the list once; events keep it current. @throws ApiError */
+  /**
+   * Loads a connection's watches once. Events keep the list up to date afterwards.
+   *
+   * @throws ApiError if the call fails.
+   */
   async function track(connectionId: string): Promise<void> {
     if (!byConnection.value.has(connectionId))
       put(connectionId, await backend().call('watches.list', { connectionId }));
   }
 
-  /** Without those that had their one event. */
+  /** Returns a connection's watches, excluding one-shot watches that have already fired. */
   const standing = (connectionId: string): readonly WatchInfo[] =>
     of(connectionId).filter(({ ended }) => ended !== 'fired');
 
-  /** @throws ApiError */
+  /** @throws ApiError if the watch cannot be set. */
   async function add(connectionId: string, path: string, kind: WatchKind): Promise<void> {
     const added = await backend().call('watches.add', { connectionId, path, kind });
     if (of(connectionId).some(({ watchId }) => watchId === added.watchId)) return;
@@ -33,7 +37,7 @@ export const useWatchesStore = defineStore('watches', () => {
     ]);
   }
 
-  /** @throws ApiError */
+  /** @throws ApiError if the watch cannot be removed. */
   async function remove(connectionId: string, watchId: string): Promise<void> {
     await backend().call('watches.remove', { connectionId, watchId });
     put(

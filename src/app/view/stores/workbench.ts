@@ -1,6 +1,6 @@
 /**
- * What is on screen: the start page or one open connection, and for each connection its tabs, panes and panel.
- * Kept for each profile, so that a connection opened again looks as it was left.
+ * The store for the workbench: which connection is shown, and the tabs, panes and bottom panel of each connection. The
+ * layout is saved per profile, so a connection reopens as the user left it.
  */
 
 import { defineStore } from 'pinia';
@@ -28,7 +28,7 @@ import { loadLayout, saveLayout, type Layout } from './layout.ts';
 
 type Kept = { -readonly [Key in Exclude<keyof Layout, 'tabs' | 'active'>]: Layout[Key] };
 
-/** One connection's part of the workbench. Whoever owns a field of the layout writes it here, and it is kept. */
+/** The workbench state of one connection. Changes to its layout fields are saved automatically. */
 export interface Desk extends Kept {
   readonly connectionId: string;
   readonly profileId: string;
@@ -60,7 +60,7 @@ function keep({ connectionId: _connectionId, profileId, set, ...kept }: Desk): v
 /** Saves the layout of a connection shortly after each change. */
 function createLayoutAutosave() {
   const scopes = new Map<string, EffectScope>();
-  /** What is kept with a delay, by connection: at once when the page goes. */
+  /** The delayed saves, by connection. They run immediately when the page is unloaded. */
   const unkept = new Map<string, () => void>();
   globalThis.addEventListener?.('pagehide', () => {
     for (const keepNow of unkept.values()) keepNow();
@@ -68,7 +68,8 @@ function createLayoutAutosave() {
 
   function start(own: Desk): void {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    // Not of the component that happened to ask: it lasts until the connection is closed.
+    // Use a detached scope, because the watcher must outlive the calling component and last until the connection
+    // closes.
     const scope = effectScope(true);
     scopes.set(own.connectionId, scope);
     scope.run(() =>
@@ -96,37 +97,37 @@ function createLayoutAutosave() {
   return { start, stop };
 }
 
-/** What can be done with the tabs of a desk. */
+/** Creates the store's actions for a connection's tabs. */
 function tabActions(desk: (connectionId: string) => Desk | undefined) {
   const change = (connectionId: string, step: (set: TabSet) => TabSet): void => {
     const own = desk(connectionId);
     if (own !== undefined) own.set = step(own.set);
   };
   return {
-    /** Opens a node: as a preview, or to stay with `keep`. */
+    /** Opens a znode in a preview tab, or in a permanent tab if `pin` is true. */
     openNode(connectionId: string, path: string, stay = false): void {
       change(connectionId, (set) => openTab(set, path, stay));
       const own = desk(connectionId);
       if (own !== undefined) own.recent = [path, ...own.recent.filter((other) => other !== path)].slice(0, RECENT_MAX);
     },
-    /** Opens a view as a tab: to stay, or as a preview. */
+    /** Opens a view in a permanent tab, or in a preview tab if `pin` is false. */
     openView: (connectionId: string, view: ViewTab, stay = true) =>
       change(connectionId, (set) => openTab(set, view, stay)),
-    /** Shows a view in the panel below. */
+    /** Shows a view in the bottom panel. */
     showPanel(connectionId: string, view: ViewName): void {
       const own = desk(connectionId);
       if (own !== undefined) Object.assign(own, { panelOpen: true, panel: view });
     },
     keepTab: (connectionId: string, path: string) => change(connectionId, (set) => keepTab(set, path)),
-    /** Closes at once; ask first where the tab is dirty (`dialogs`: closeTab). */
+    /** Closes a tab without confirmation. For a tab with unsaved edits, open the `closeTab` dialog instead. */
     closeTab: (connectionId: string, path: string) => change(connectionId, (set) => closeTab(set, path)),
     closeOthers: (connectionId: string, path: string | null) => change(connectionId, (set) => closeOthers(set, path)),
-    /** Said by the editor: whether a node has edits that are not saved. */
+    /** Sets whether a tab has unsaved edits. The editor calls this. */
     setDirty: (connectionId: string, path: string, dirty: boolean) =>
       change(connectionId, (set) => markDirty(set, path, dirty)),
     go: (connectionId: string, step: -1 | 1) => change(connectionId, (set) => goInHistory(set, step)),
     canGo: (connectionId: string, step: -1 | 1): boolean => canGo(desk(connectionId)?.set ?? NO_TABS, step),
-    /** To the tab at the right (1) or left (-1). */
+    /** Activates the next (1) or previous (-1) tab. */
     step(connectionId: string, step: -1 | 1): void {
       change(connectionId, (set) => {
         const next = neighbour(set, step);
@@ -134,9 +135,9 @@ function tabActions(desk: (connectionId: string) => Desk | undefined) {
       });
     },
     tabsOf: (connectionId: string): readonly Tab[] => desk(connectionId)?.set.tabs ?? [],
-    /** What the active tab shows: the path of a node, or the name of a view. */
+    /** Returns the znode path or view name of the active tab, or null if there is no tab. */
     activeTab: (connectionId: string): string | null => desk(connectionId)?.set.active ?? null,
-    /** The node that is open; null also where a view is. */
+    /** Returns the path of the active tab's znode, or null if there is no tab or the tab shows a view. */
     activePath(connectionId: string): string | null {
       const active = desk(connectionId)?.set.active ?? null;
       return active === null || isView(active) ? null : active;
@@ -148,7 +149,7 @@ export const useWorkbenchStore = defineStore('workbench', () => {
   const connections = useConnectionsStore();
   const desks = reactive(new Map<string, Desk>());
   const autosave = createLayoutAutosave();
-  /** The connection on screen; null is the start page. */
+  /** The ID of the connection that is shown, or null for the start page. */
   const shownId = ref<string | null>(null);
   const shown = computed(() => (shownId.value === null ? undefined : connections.byId.get(shownId.value)));
 
@@ -161,7 +162,7 @@ export const useWorkbenchStore = defineStore('workbench', () => {
     autosave.start(desks.get(state.connectionId) as Desk);
   }
 
-  /** Shows a connection, or the start page. */
+  /** Shows a connection, or the start page if `connectionId` is null. */
   function show(connectionId: string | null): void {
     useActivityStore().hide();
     const state = connectionId === null ? undefined : connections.byId.get(connectionId);
@@ -169,13 +170,17 @@ export const useWorkbenchStore = defineStore('workbench', () => {
     shownId.value = state === undefined ? null : connectionId;
   }
 
-  /** Opens a saved connection, or shows it where it is open already. @throws ApiError */
+  /**
+   * Opens a saved connection, or switches to it if it is already open.
+   *
+   * @throws ApiError if the connection cannot be opened.
+   */
   async function openProfile(profileId: string): Promise<void> {
     const open = connections.list.find((state) => state.profileId === profileId);
     show((open ?? (await connections.open(profileId))).connectionId);
   }
 
-  /** The connection beside the one on screen, around the ends. */
+  /** Switches to the next (1) or previous (-1) open connection, wrapping around. */
   function stepConnection(step: -1 | 1): void {
     const { list } = connections;
     const at = list.findIndex(({ connectionId }) => connectionId === shownId.value);

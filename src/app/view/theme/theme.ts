@@ -1,6 +1,6 @@
 /**
- * Light or dark. In: the person's choice. Out: `data-theme` on the root element, and the theme in force as a ref,
- * for what cannot follow CSS (Monaco, canvases).
+ * Applies the user's light or dark theme by setting `data-theme` on the root element. The active theme is also
+ * available as a ref, for code that cannot use CSS, such as Monaco and canvases.
  */
 
 import { computed, ref, type ComputedRef } from 'vue';
@@ -19,13 +19,13 @@ if (dark !== null) {
   });
 }
 
-/** The theme in force. */
+/** The active theme, with `system` resolved to light or dark. */
 export const themeInForce: ComputedRef<ThemeName> = computed(() => {
   if (choice.value !== 'system') return choice.value;
   return systemIsDark.value ? 'dark' : 'light';
 });
 
-/** Puts a choice in force. */
+/** Applies the user's theme choice to the document. */
 export function applyTheme(next: ThemeChoice): void {
   choice.value = next;
   const root = document.documentElement;
@@ -33,7 +33,11 @@ export function applyTheme(next: ThemeChoice): void {
   else root.setAttribute('data-theme', next);
 }
 
-/** The value of a design token now, as CSS text; for code that paints by itself. `name` with its two dashes. */
+/**
+ * Returns the current CSS value of a design token, for code that draws without CSS.
+ *
+ * @param name The custom property name, including the leading `--`.
+ */
 export function tokenValue(name: string): string {
   return getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 }

@@ -1,7 +1,7 @@
 /**
- * Waiting for a change. Must hold: a wait that is given up leaves nothing of its own, however often that happens.
- * Watches are not removed for that, which would cost a request and could take away one that somebody else has just asked
- * for: all waits of a session use one watcher, and the client counts that once for a path.
+ * Waits for a znode to change, without leaking anything when waits are cancelled. Removing the watch would cost a
+ * request, and could remove a watch that another caller has just set. Instead, all waits of a session share one
+ * watcher, which the client registers only once per path.
  */
 
 import { Emitter } from '../../base/emitter.ts';
@@ -28,11 +28,12 @@ function sharedOf(client: ZooKeeper): Shared {
 }
 
 /**
- * Waits for one change of what is read, or for the end of the client, which the caller's next request then meets.
+ * Waits until one of the paths changes or the client closes. In the latter case, the caller's next request fails.
+ * Errors from `read` are rethrown.
  *
- * @param paths those on which `read` sets the watch
- * @param read returns false when there is nothing to wait for
- * @throws CancelledError; what `read` throws
+ * @param paths The paths on which `read` sets the watch.
+ * @param read Sets the watch, and returns false if there is no need to wait.
+ * @throws CancelledError if the signal is cancelled.
  */
 export async function changed(
   parts: Parts,
@@ -47,7 +48,7 @@ export async function changed(
       stops.push(
         onCancel(signal, () => reject(new CancelledError())),
         events.on(({ path }) => (path === null || paths.includes(path)) && resolve()),
-        // Watchers are not told of `close`.
+        // Watchers receive no event when the client is closed.
         parts.client.stateChanges.on(({ state }) => state === 'closed' && resolve()),
       );
       reading(parts, signal, () => read({ signal, watch })).then((waits) => waits || resolve(), reject);

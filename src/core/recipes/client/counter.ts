@@ -1,4 +1,4 @@
-/** A number that many count up: text in a node, as kazoo's Counter has it. */
+/** A distributed counter. The value is stored as decimal text in a znode, like kazoo's Counter. */
 
 import type { CancelSignal } from '../../base/signal.ts';
 import { Op } from '../../client/op.ts';
@@ -11,7 +11,7 @@ import { makeFolder, reading, type Parts } from './steady.ts';
 /**
  * Adds to a counter exactly once and returns the new value.
  *
- * @throws UsageError NotANumber when the node holds something else
+ * @throws UsageError NotANumber if the znode does not hold an integer.
  */
 export async function count(
   parts: Parts,

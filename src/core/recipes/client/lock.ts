@@ -1,9 +1,12 @@
-/** A lock, and an election. The nodes are those of Curator's InterProcessMutex and LeaderLatch: its clients stand in the same line. */
+/**
+ * The lock and leader election recipes. Their znodes are compatible with Curator's InterProcessMutex and LeaderLatch,
+ * so Curator clients can share the same lock or election.
+ */
 
 import { Place, type Held, type PlaceOptions } from './place.ts';
 import type { Parts } from './steady.ts';
 
-/** Joins the end of a line for a lock or an election, for those who want to see where they stand while they wait. */
+/** Joins the wait queue of a lock or election without waiting, for callers that want to track their position. */
 export function joinLine(
   parts: Parts,
   path: string,
@@ -14,10 +17,10 @@ export function joinLine(
 }
 
 /**
- * Takes a lock, after all who asked before.
+ * Acquires a fair lock: contenders get it in the order in which they asked.
  *
- * @param path of the lock; made where it is missing
- * @throws CancelledError when the signal came: nothing is held then
+ * @param path The path of the lock. It is created if it does not exist.
+ * @throws CancelledError if the signal is cancelled. The lock is not held in that case.
  */
 export async function takeLock(parts: Parts, path: string, options: PlaceOptions = {}): Promise<Held> {
   const place = await joinLine(parts, path, 'lock', options);
@@ -26,13 +29,18 @@ export async function takeLock(parts: Parts, path: string, options: PlaceOptions
 }
 
 export interface Candidate extends Held {
-  /** Resolves when it leads. @throws UsageError PlaceLost; CancelledError, after which it stands no more */
+  /**
+   * Resolves when this candidate becomes the leader.
+   *
+   * @throws UsageError PlaceLost if the candidate's znode is gone.
+   * @throws CancelledError if the signal is cancelled, which also withdraws the candidate.
+   */
   leads(options?: Pick<PlaceOptions, 'signal'>): Promise<void>;
-  /** How many would lead before it. */
+  /** Returns the number of candidates that are ahead of this one. */
   ahead(options?: Pick<PlaceOptions, 'signal'>): Promise<number>;
 }
 
-/** Stands for election. `hold` tells of the candidacy; `release` withdraws it. */
+/** Joins a leader election. On the result, `hold` is the state of the candidacy, and `release` withdraws it. */
 export async function standForElection(parts: Parts, path: string, options: PlaceOptions = {}): Promise<Candidate> {
   const place = await joinLine(parts, path, 'election', options);
   return {

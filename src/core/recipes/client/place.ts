@@ -1,8 +1,7 @@
 /**
- * A place in a line of sequential nodes: whoever stands first has it. Locks and elections are both this.
- * Each waits for the one before alone, so that nobody is woken for nothing.
- * Must hold: at no moment do two believe to be first whose sessions both live. What is left behind goes, at the latest
- * with the session.
+ * A contender in a queue of ephemeral sequential znodes. The first contender holds the lock or leads the election. Each
+ * contender watches only its predecessor, which avoids the herd effect. Two contenders with live sessions never both
+ * believe that they are first. A leftover znode is deleted when its session ends, at the latest.
  */
 
 import type { CancelSignal } from '../../base/signal.ts';
@@ -17,35 +16,41 @@ import { changed } from './changed.ts';
 import { clearUp, makeOwn, newId, reading, remove, type Made, type Parts } from './steady.ts';
 
 /**
- * - held: it is ours
- * - unsure: the client is disconnected, or has reconnected and not yet confirmed that the znode still exists
- * - lost: the session has ended, or somebody deleted the node
- * - released: given back
+ * The state of a lock.
+ * - held: this client's znode exists.
+ * - unsure: the client is disconnected, or has reconnected and not yet confirmed that the znode still exists.
+ * - lost: the session has ended, or another client deleted the znode.
+ * - released: this client has released the lock.
  */
 export type Hold = 'held' | 'unsure' | 'lost' | 'released';
 
 export interface PlaceOptions {
   readonly signal?: CancelSignal | undefined;
-  /** Stands in the node, for people who look: a name, an address. */
+  /** The data to store in the lock znode, such as a host name that helps operators identify the holder. */
   readonly data?: Uint8Array | null;
 }
 
-/** What somebody has who stands first. */
+/** A lock that this client has acquired. */
 export interface Held {
   readonly path: string;
   /**
-   * Larger for each later holder (the transaction that made its node). A store that remembers the largest and refuses
-   * smaller ones keeps out who still believes to hold what has long gone to another.
+   * A fencing token that increases with each new holder (the czxid of the holder's znode). A storage system can
+   * remember the largest token and reject smaller ones. That stops a client that wrongly believes it still holds the
+   * lock.
    */
   readonly fence: bigint;
   readonly hold: Hold;
-  /** Called with each change of `hold`. @returns stops listening */
+  /**
+   * Calls the listener whenever `hold` changes.
+   *
+   * @returns A function that removes the listener.
+   */
   onChange(listener: (hold: Hold) => void): () => void;
-  /** Gives it back. Resolves when the next one may have it. */
+  /** Releases the lock. Resolves when the next contender can acquire it. */
   release(): Promise<void>;
 }
 
-/** A place that is taken, whether it is the first or not. */
+/** This client's entry in the wait queue of a lock or election, whether or not it is first. */
 export class Place implements Held {
   readonly path: string;
   readonly fence: bigint;
@@ -68,7 +73,11 @@ export class Place implements Held {
     this.#stop = parts.client.stateChanges.on((change) => this.#stateChanged(change));
   }
 
-  /** Joins the end of a line. @param stem as others name theirs, e.g. `lock-` */
+  /**
+   * Joins the end of the wait queue.
+   *
+   * @param namePrefix The prefix that all contenders use in their znode names, such as `lock-`.
+   */
   static async take(parts: Parts, folder: string, stem: string, { signal, data = null }: PlaceOptions): Promise<Place> {
     const id = newId(parts.random);
     try {
@@ -93,11 +102,16 @@ export class Place implements Held {
     return () => void this.#listeners.delete(listener);
   }
 
-  /** Waits until nobody stands before it. When that fails, the place is given up. @throws UsageError PlaceLost; CancelledError */
+  /**
+   * Waits until this contender is first. If the wait fails, the contender leaves the queue.
+   *
+   * @throws UsageError PlaceLost if the contender's znode is gone.
+   * @throws CancelledError if the signal is cancelled.
+   */
   async first(signal?: CancelSignal): Promise<void> {
     try {
       for (let before = await this.#before(signal); before !== null; before = await this.#before(signal)) {
-        // Its own node, too: it may be given back or deleted meanwhile.
+        // Also watch this contender's own znode, because it may be released or deleted during the wait.
         const paths = [joinPath(this.#folder, before), this.path];
         await changed(this.#parts, paths, signal, async (options) =>
           (await Promise.all(paths.map((path) => this.#isThere(path, options)))).every(Boolean),
@@ -112,7 +126,7 @@ export class Place implements Held {
     }
   }
 
-  /** How many stand before it. */
+  /** Returns the number of contenders that are ahead of this one. */
   async ahead(signal?: CancelSignal): Promise<number> {
     const line = await this.#line(signal);
     return line.indexOf(nodeName(this.path));
@@ -124,12 +138,12 @@ export class Place implements Held {
     try {
       await remove(this.#parts, this.path);
     } catch (error) {
-      // With the session the node goes, too.
+      // If the session has expired, the server has deleted the znode anyway.
       if (!(error instanceof SessionExpiredError)) throw error;
     }
   }
 
-  /** Those who stand in this line, the first one first. Others in the same folder are none of them. */
+  /** Returns the znode names of all contenders in queue order. Children without the name prefix are ignored. */
   async #line(signal?: CancelSignal): Promise<string[]> {
     const { client } = this.#parts;
     const { children } = await reading(this.#parts, signal, () => client.getChildren(this.#folder, { signal }));
@@ -138,7 +152,7 @@ export class Place implements Held {
       return sequence == null ? [] : [{ name, sequence }];
     });
     if (!line.some(isSpent)) return inOrder(line).map(({ name }) => name);
-    // One at a time: a line may be longer than the client's queue.
+    // Read the stats one at a time, because there may be more contenders than the client's request queue can hold.
     const dated = [];
     for (const each of line) {
       const { stat } = await reading(this.#parts, signal, () =>
@@ -156,7 +170,11 @@ export class Place implements Held {
     return line[at - 1] ?? null;
   }
 
-  /** Hears when somebody deletes the node. @throws UsageError PlaceLost */
+  /**
+   * Sets a watch that detects the deletion of this contender's znode.
+   *
+   * @throws UsageError PlaceLost if the znode is already gone.
+   */
   async #guard(): Promise<void> {
     const watch = (event: WatchedEvent): void => {
       if (this.#hold === 'released' || this.#hold === 'lost' || event.path === null) return;
@@ -166,7 +184,10 @@ export class Place implements Held {
     if (!(await reading(this.#parts, undefined, () => this.#isThere(this.path, { watch })))) throw this.#lost();
   }
 
-  /** Not by `exists`: on a sequential node that is gone, its watch would stay for as long as the session does. */
+  /**
+   * Uses `getData` instead of `exists`. An `exists` watch on a deleted sequential znode would never fire, and would
+   * leak until the session ends.
+   */
   async #isThere(path: string, options: ReadOptions): Promise<boolean> {
     const { client } = this.#parts;
     try {
@@ -174,7 +195,7 @@ export class Place implements Held {
       return true;
     } catch (error) {
       if (isAnswer(error, 'NoNode')) return false;
-      // Older servers let everybody ask that much.
+      // Older servers allow `exists` without READ permission.
       if (isAnswer(error, 'NoAuth')) return (await client.exists(path, options)).stat !== null;
       throw error;
     }

@@ -1,7 +1,7 @@
 /**
- * A queue whose entries nobody loses: who takes one marks it with a node of its session, and it is gone when the work is
- * done. When a worker dies, the mark goes with its session, and another one takes the entry.
- * Laid out as kazoo's LockingQueue: `entries` and `taken`.
+ * A work queue that never loses entries. A worker claims an entry with an ephemeral marker znode, and deletes the entry
+ * when the work is done. If the worker dies, the marker disappears with its session and another worker takes the entry.
+ * The layout (`entries` and `taken`) matches kazoo's LockingQueue.
  */
 
 import type { CancelSignal } from '../../base/signal.ts';
@@ -19,26 +19,26 @@ const PRIORITY_MAX = 999;
 
 export interface QueueEntry {
   readonly path: string;
-  /** The node of this session that says that somebody works on it. */
+  /** The path of the ephemeral znode that marks the entry as claimed by this session. */
   readonly mark: string;
   readonly data: Uint8Array | null;
-  /** The work is done: the entry goes. */
+  /** Deletes the entry after the work is done. */
   done(): Promise<void>;
-  /** Leaves it to others. */
+  /** Returns the entry to the queue, so that another worker can take it. */
   putBack(): Promise<void>;
 }
 
 export interface Queue {
-  /** @param priority 0 to 999; smaller ones are taken first. Default 100 */
+  /** @param priority From 0 to 999. Entries with lower values are taken first. The default is 100. */
   put(
     data: Uint8Array | null,
     options?: { readonly priority?: number; readonly signal?: CancelSignal | undefined },
   ): Promise<void>;
-  /** Takes the next entry, or waits for one. */
+  /** Claims the next entry, and waits if none is available. */
   take(options?: { readonly signal?: CancelSignal | undefined }): Promise<QueueEntry>;
 }
 
-/** @param path of the queue; made where it is missing */
+/** @param path The path of the queue. It is created if it does not exist. */
 export function openQueue(parts: Parts, path: string): Queue {
   const entries = joinPath(path, 'entries');
   const taken = joinPath(path, 'taken');
@@ -51,7 +51,8 @@ export function openQueue(parts: Parts, path: string): Queue {
       const create = Op.create(prefix, data, { mode: CreateMode.PERSISTENT_SEQUENTIAL, ...aclOf(parts) });
       for (;;) {
         try {
-          // The entry cannot prove that it was created: a worker may finish it before this session reconnects.
+          // After a lost reply, the entry's existence cannot show whether the create succeeded: a worker may finish it
+          // before this session reconnects.
           return await commitOnce(parts, create, { parent: path, suffix: 'put', signal });
         } catch (error) {
           if (!isAnswer(error, 'NoNode')) throw error;
@@ -76,7 +77,7 @@ async function childrenOf({ client }: Parts, folder: string, signal?: CancelSign
   return (await client.getChildren(folder, { signal })).children;
 }
 
-/** What nobody works on, in the order in which it is to be taken. */
+/** Returns the names of the unclaimed entries, in the order in which they should be taken. */
 function waiting(parts: Parts, entries: string, taken: string, signal?: CancelSignal): Promise<string[]> {
   return reading(parts, signal, async () => {
     const [all, busy] = await Promise.all([childrenOf(parts, entries, signal), childrenOf(parts, taken, signal)]);
@@ -94,7 +95,7 @@ function orderOf(name: string): { readonly rank: number; readonly sequence: numb
   return { rank: Number(rank), sequence: splitSequence(name)?.sequence ?? 0 };
 }
 
-/** @returns null when another one has it, or it is done */
+/** @returns Null if another worker has claimed or finished the entry. */
 async function claim(parts: Parts, entry: string, mark: string, signal?: CancelSignal): Promise<QueueEntry | null> {
   const { client, random } = parts;
   const id = newId(random);
@@ -112,7 +113,7 @@ async function claim(parts: Parts, entry: string, mark: string, signal?: CancelS
       mark,
       data,
       async done() {
-        // The entry first: with the mark gone before, another one would take it.
+        // Delete the entry first. If the marker were deleted first, another worker could take the entry.
         await remove(parts, entry);
         await remove(parts, mark);
       },
@@ -125,17 +126,23 @@ async function claim(parts: Parts, entry: string, mark: string, signal?: CancelS
   }
 }
 
-/** Takes back a mark that a cancelled request may have made: it would keep others away for as long as the session lives. */
+/**
+ * Removes a marker that a cancelled request may have created. It would otherwise block other workers until the session
+ * ends.
+ */
 async function leave(parts: Parts, mark: string, id: string): Promise<void> {
   try {
     await reading(parts, undefined, () => parts.client.sync(mark));
     await unmark(parts, mark, id);
   } catch {
-    // The session has ended, and with it the mark.
+    // The session has ended, so the marker is gone too.
   }
 }
 
-/** Looks before each try: once the mark is gone, the same path may be another worker's. */
+/**
+ * Checks the marker's owner before each attempt, because another worker may have created a marker at the same path in
+ * the meantime.
+ */
 async function unmark(parts: Parts, mark: string, id: string): Promise<void> {
   try {
     await reading(parts, undefined, async () => {
@@ -155,7 +162,7 @@ async function isMarkedBy({ client }: Parts, mark: string, id: string, signal?: 
   }
 }
 
-/** Waits until an entry comes or a mark goes. */
+/** Waits until an entry is added or a marker is removed. */
 async function more(parts: Parts, entries: string, taken: string, signal?: CancelSignal): Promise<void> {
   await changed(parts, [entries, taken], signal, async (options) => {
     const [all, busy] = await Promise.all([

@@ -22,9 +22,11 @@ export interface ReceiptOptions {
 const undeletableParents = new WeakMap<ZooKeeper, Set<string>>();
 
 /**
- * Commits an operation exactly once. If the parent's ACL allows no receipt, it commits the operation at most once.
+ * Commits an operation exactly once. If the parent's ACL does not allow a receipt, it commits the operation at most
+ * once.
  *
- * @throws KeeperError from the operation; ConnectionLostError if a reply was lost and no receipt was allowed
+ * @throws KeeperError if the operation fails.
+ * @throws ConnectionLostError if a reply was lost and no receipt was allowed.
  */
 export async function commitOnce(deps: Parts, operation: MultiOp, options: ReceiptOptions): Promise<void> {
   if (undeletableParents.get(deps.client)?.has(options.parent) !== true) {

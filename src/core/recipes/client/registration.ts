@@ -1,4 +1,4 @@
-/** A service that says where it is: an ephemeral node with Curator's description of an instance. */
+/** Registers a service instance as an ephemeral znode, in the JSON format of Curator's service discovery. */
 
 import { isAnswer, UsageError } from '../../model/errors.ts';
 import type { CancelSignal } from '../../base/signal.ts';
@@ -10,30 +10,36 @@ import { joinPath, parentPath } from '../../model/zpath.ts';
 import { aclOf, makeFolder, makesEphemeral, reading, type Parts } from './steady.ts';
 
 export interface Instance {
-  /** Its own among those of the service; after a new start it takes the place that it had. Left out: `address:port`. */
+  /**
+   * An id that is unique within the service. A restarted instance with the same id replaces its old registration. The
+   * default is `address:port`.
+   */
   readonly id?: string | undefined;
   readonly address: string;
   readonly port: number;
-  /** For whoever looks for a service: JSON. */
+  /** Additional data for clients that discover the service. It must be serializable as JSON. */
   readonly payload?: unknown;
 }
 
 export interface Registration {
   readonly path: string;
-  /** Takes the instance out. */
+  /** Deregisters the instance. */
   close(): Promise<void>;
 }
 
-/** For each session and path, what silences the registration that has it: a later one takes its place. */
+/**
+ * For each session and path, the function that stops the current registration. A later registration calls it to take
+ * over.
+ */
 const LATEST = new WeakMap<ZooKeeper, Map<string, () => Promise<void>>>();
 
 /**
- * Registers an instance below `<base>/<service>`, and again when its node is deleted, for as long as the session lives.
- * It takes the place of an earlier one with the same id, without a moment in which neither is there. An earlier one of
- * another session comes back when this one goes.
+ * Registers an instance under `<base>/<service>`, and recreates its znode whenever it is deleted, for as long as the
+ * session lives. An existing registration with the same id is replaced atomically. If that registration belongs to
+ * another session, it comes back when this one ends.
  *
- * @param atMs wall clock, ms
- * @throws UsageError BadArguments
+ * @param atMs The registration time, as Unix time in milliseconds.
+ * @throws UsageError BadArguments if the service name or the instance is invalid.
  */
 export async function register(
   parts: Parts,
@@ -80,7 +86,10 @@ export async function register(
   const watch = (event: WatchedEvent): void => {
     if (!silent && event.path !== null) busy = busy.then(guard).catch(() => undefined);
   };
-  /** Resolves when it writes no more: a creation that is repeated after a lost connection must not overtake the deletion. */
+  /**
+   * Resolves when no more writes are pending. A create that is retried after a connection loss must not run after the
+   * delete.
+   */
   const silence = (): Promise<void> => {
     silent = true;
     return busy;
@@ -106,7 +115,7 @@ export async function register(
   return { path, close };
 }
 
-/** @returns false when a node is there */
+/** @returns False if the znode already exists. */
 async function make(parts: Parts, path: string, data: Uint8Array, signal?: CancelSignal): Promise<boolean> {
   for (;;) {
     try {
@@ -122,7 +131,10 @@ async function make(parts: Parts, path: string, data: Uint8Array, signal?: Cance
   }
 }
 
-/** Only the start does this: two that took the node from each other whenever it goes would never come to rest. */
+/**
+ * Replaces an existing znode. This happens only on the first registration, because two instances would otherwise keep
+ * replacing each other forever.
+ */
 async function takeOver(parts: Parts, path: string, data: Uint8Array, signal?: CancelSignal): Promise<void> {
   const { client } = parts;
   while (!(await make(parts, path, data, signal))) {
@@ -137,7 +149,7 @@ async function takeOver(parts: Parts, path: string, data: Uint8Array, signal?: C
   }
 }
 
-/** Deletes the node if it is this session's, and nobody here has registered it anew. */
+/** Deletes the znode if this session owns it and has not registered the same path again since. */
 async function withdraw(parts: Parts, path: string, isLatest: () => boolean): Promise<void> {
   const { client } = parts;
   try {

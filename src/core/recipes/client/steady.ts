@@ -1,7 +1,7 @@
 /**
- * Requests that survive lost connections. In: a session. Out: an answer that holds, or the end of the session.
- * Must hold: nothing is done twice. Of a write whose answer was lost it is found out first whether it took effect; `sync`
- * goes before the look, so that the server which answers has seen everything that was under way.
+ * Retries requests across connection losses until they succeed or the session ends. No write is applied twice: after a
+ * lost reply, the code first checks whether the write took effect. It calls `sync` before that check, so that the
+ * server has applied everything that was in flight.
  */
 
 import type { Logger } from '../../base/logger.ts';
@@ -14,23 +14,23 @@ import { CreateMode } from '../../model/create-mode.ts';
 import { ConnectionLostError, UsageError, isAnswer } from '../../model/errors.ts';
 import { joinPath, parentPath } from '../../model/zpath.ts';
 
-/** What recipes need of the world. */
+/** The dependencies of the client recipes. */
 export interface Parts {
   readonly client: ZooKeeper;
   readonly random: Random;
-  /** Of all nodes that are made. Default: open to everybody, as everywhere in ZooKeeper. */
+  /** The ACL of all znodes that a recipe creates. The default is the open ACL, as usual in ZooKeeper. */
   readonly acl?: readonly Acl[] | undefined;
-  /** Is told what listeners throw. */
+  /** Receives the errors that listeners throw. */
   readonly logger?: Logger;
 }
 
 export const aclOf = ({ acl }: Parts): { acl?: readonly Acl[] } => (acl === undefined ? {} : { acl });
 
-/** A part of a `multi` that makes an ephemeral node. */
+/** Returns a `multi` operation that creates an ephemeral znode. */
 export const makesEphemeral = (parts: Parts, path: string, data: Uint8Array | null): MultiOp =>
   Op.create(path, data, { mode: CreateMode.EPHEMERAL, ...aclOf(parts) });
 
-/** Repeats what reads until it is answered. @throws what is no lost connection */
+/** Retries an idempotent request after each connection loss. Any other error is rethrown. */
 export async function reading<T>(
   { client }: Parts,
   signal: CancelSignal | undefined,
@@ -47,11 +47,10 @@ export async function reading<T>(
 }
 
 /**
- * Repeats what writes until it certainly took effect once.
+ * Retries a write after each connection loss until it has taken effect exactly once. Any other error is rethrown.
  *
- * @param path what `sync` is asked for
- * @param find what it made, where it took effect although its answer was lost; null: it did not
- * @throws what is no lost connection
+ * @param path The path to pass to `sync`.
+ * @param find Called after a lost reply. Returns the result if the write took effect, and null otherwise.
  */
 export async function writing<T>(
   parts: Parts,
@@ -76,7 +75,7 @@ export async function writing<T>(
   }
 }
 
-/** An id made by chance, in the form of a UUID. */
+/** Returns a random id in UUID format. */
 export function newId(random: Random): string {
   const hex = Array.from({ length: 4 }, () => random.uint32().toString(16).padStart(8, '0')).join('');
   return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
@@ -84,15 +83,15 @@ export function newId(random: Random): string {
 
 export interface Made {
   readonly path: string;
-  /** The transaction that made it: larger for each later one. */
+  /** The zxid of the transaction that created the znode. It is larger for znodes created later. */
   readonly czxid: bigint;
 }
 
 /**
- * Makes a node whose name begins with an id of its own, by which it is found again after a lost answer (Curator's
- * protection). Its parents are made where they are missing.
+ * Creates a znode whose name starts with a unique id, so that it can be found after a lost reply (Curator's protected
+ * mode). Missing parents are created.
  *
- * @param stem what stands behind the id
+ * @param namePrefix The part of the name that follows the id.
  */
 export async function makeOwn(
   parts: Parts,
@@ -122,7 +121,7 @@ export async function makeOwn(
   }
 }
 
-/** The node that begins with this id. */
+/** Returns the child whose name starts with the protection prefix for `id`, or null if there is none. */
 export async function findOwn(
   { client }: Parts,
   folder: string,
@@ -142,10 +141,10 @@ export async function findOwn(
 }
 
 /**
- * Makes a node for others to stand below, and what is missing above it: containers, which go when they are empty. A chroot
- * is others' too, and is made to stay.
+ * Creates a recipe's parent znode and its missing ancestors. By default they are containers, which the server deletes
+ * when they become empty. A missing chroot is created as a persistent znode, because other clients share it.
  *
- * @throws UsageError BadConnectString when the chroot has no parent, which lies beyond this session's reach
+ * @throws UsageError BadConnectString if the parent of the chroot is missing, because this session cannot create it.
  */
 export async function makeFolder(
   parts: Parts,
@@ -161,13 +160,13 @@ export async function makeFolder(
     );
   } catch (error) {
     if (isAnswer(error, 'NodeExists')) return;
-    // Servers look at the parent's ACL before they look whether the node is there.
+    // Servers check the parent's ACL before they check whether the znode exists.
     if (
       isAnswer(error, 'NoAuth') &&
       (await reading(parts, signal, () => client.exists(path, { signal }))).stat !== null
     )
       return;
-    // Servers before 3.5.3 have no containers.
+    // Servers before 3.5.3 do not support containers.
     if (isAnswer(error, 'Unimplemented') && mode === CreateMode.CONTAINER)
       return makeFolder(parts, path, signal, CreateMode.PERSISTENT);
     if (!isAnswer(error, 'NoNode')) throw error;
@@ -181,7 +180,10 @@ export async function makeFolder(
   }
 }
 
-/** Deletes a node that nobody else makes again. One that is gone is as good. */
+/**
+ * Deletes a znode, and succeeds if it is already gone. The delete is retried, so use this only for paths that no other
+ * client recreates.
+ */
 export async function remove(parts: Parts, path: string, signal?: CancelSignal): Promise<void> {
   try {
     await reading(parts, signal, () => parts.client.delete(path, -1, { signal }));
@@ -190,7 +192,10 @@ export async function remove(parts: Parts, path: string, signal?: CancelSignal):
   }
 }
 
-/** Deletes what a cancelled request may have made, behind the caller's back; with the session it goes by itself. */
+/**
+ * Deletes the znode that a cancelled create may have left behind. Never rejects, because the znode disappears with the
+ * session anyway.
+ */
 export async function clearUp(parts: Parts, folder: string, id: string): Promise<void> {
   try {
     const left = await reading(parts, undefined, async () => {
@@ -199,6 +204,6 @@ export async function clearUp(parts: Parts, folder: string, id: string): Promise
     });
     if (left !== null) await remove(parts, left.path);
   } catch {
-    // The session has ended, and with it the node.
+    // The session has ended, so the znode is gone too.
   }
 }

@@ -1,12 +1,16 @@
-/** The bytes of a foreign export: bounded, since its nodes are held in memory, and text where they have to be. */
+/** Limits the size of exports that must be held in memory, and decodes their text strictly. */
 
 import { utf8Text } from '../../base/text.ts';
 import { badExport } from '../format/layout.ts';
 
-/** The longest foreign export that is read, bytes, unpacked. */
+/** The maximum uncompressed size of an export that is loaded into memory, such as one from another tool. */
 export const FOREIGN_BYTES_MAX = 128 * 1024 * 1024;
 
-/** The same chunks. @throws UsageError BadExport when they are too many; what `chunks` throws */
+/**
+ * Passes the chunks through unchanged.
+ *
+ * @throws UsageError BadExport if their total size exceeds `maxBytes`.
+ */
 export async function* bounded(
   chunks: AsyncIterable<Uint8Array>,
   bytesMax = FOREIGN_BYTES_MAX,
@@ -23,7 +27,11 @@ export async function* bounded(
   }
 }
 
-/** What stands in a line, or begins there. @throws UsageError BadExport when it is no UTF-8 */
+/**
+ * Decodes text from an export. `line` is the line number for the error message.
+ *
+ * @throws UsageError BadExport if the bytes are not valid UTF-8.
+ */
 export function exactText(bytes: Uint8Array, line: number): string {
   const text = utf8Text(bytes);
   if (text === null) throw badExport(line, 'not UTF-8');

@@ -1,4 +1,4 @@
-/** Other programs' exports: read as they come, then held in memory in the one order. */
+/** Reads exports from other tools. They are parsed as a stream, and then sorted into traversal order in memory. */
 
 import { badExport } from '../format/layout.ts';
 import type { TransferTools } from '../ports.ts';
@@ -19,11 +19,11 @@ const FORMATS: Readonly<Record<ForeignFormat, { readonly read: ReadPieces; reado
 };
 
 /**
- * Reads all of one.
+ * Reads a whole export from another tool.
  *
- * @param chunks in UTF-8
- * @param onNodes told how many nodes have come; may throw to end it
- * @throws UsageError BadExport with the line and the reason; what `chunks` throws
+ * @param chunks The file's content in UTF-8.
+ * @param onNodes Called with the number of znodes read so far. It may throw to abort.
+ * @throws UsageError BadExport with the line number and the reason.
  */
 export async function readForeign(
   chunks: AsyncIterable<Uint8Array>,
@@ -37,7 +37,7 @@ export async function readForeign(
   for await (const chunk of bounded(chunks)) {
     for (const node of reader.push(chunk)) nodes.add(node);
     onNodes(nodes.count);
-    // A pipe, or memory, may have the next one ready at once.
+    // A pipe or a buffer may deliver chunks without ever waiting, so yield explicitly.
     await tools.breathe();
   }
   for (const node of reader.end()) nodes.add(node);

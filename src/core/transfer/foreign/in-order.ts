@@ -1,6 +1,6 @@
 /**
- * What a foreign export holds, brought into the one order, with the parents that it leaves out. A million nodes are
- * sorted in slices, so that sessions and views have their turns meanwhile.
+ * Sorts the znodes of an export into traversal order, and adds any missing parents. The sort works in slices and yields
+ * between them, so that a million znodes do not block sessions or the UI.
  */
 
 import { OPEN_ACL } from '../../model/acl.ts';
@@ -9,27 +9,33 @@ import { compareRelative, parentOf } from '../order.ts';
 import type { TransferTools } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 
-/** A node, and the line that it stands in; 0 where that is not known. */
+/** A parsed znode with its line number, which is 0 if unknown. */
 export interface ForeignNode {
   readonly record: NodeRecord;
   readonly line: number;
 }
 
-/** Reads one format. What it gives has paths below `/`, in any order. @throws UsageError BadExport with the line and the reason */
+/**
+ * Creates a streaming parser for one export format. The parser returns znodes in any order, with paths relative to `/`.
+ * For invalid input, it throws UsageError BadExport with the line number and the reason.
+ */
 export type ReadPieces = (tools: TransferTools) => {
   push(chunk: Uint8Array): readonly ForeignNode[];
   end(): readonly ForeignNode[];
 };
 
-/** As many nodes are gone through at once, in a few milliseconds. */
+/** The number of znodes to process before yielding to the event loop. That takes a few milliseconds. */
 export const SLICE = 10_000;
 
-/** A record as foreign exports have them: persistent, of no known transaction. */
+/** Creates a record for a znode from another tool's export. Such a znode is persistent and has no stat. */
 export function foreignRecord(path: string, data: Uint8Array | null, acl: NodeRecord['acl'] = null): NodeRecord {
   return { path, kind: 'persistent', ttlMs: null, data, acl, aclMasked: false, stat: null, changed: false };
 }
 
-/** A node that has to be there for others; see NodeRecord.implied. When it is created, it inherits its parent's ACL. */
+/**
+ * Creates a record for a znode that is only needed as a parent (see NodeRecord.implied). When it is created, it
+ * inherits its parent's ACL.
+ */
 export function impliedRecord(path: string): NodeRecord {
   return { ...foreignRecord(path, new Uint8Array(0), OPEN_ACL), implied: true };
 }
@@ -37,7 +43,7 @@ export function impliedRecord(path: string): NodeRecord {
 type Breathe = TransferTools['breathe'];
 const compare = (a: ForeignNode, b: ForeignNode): number => compareRelative(a.record.path, b.record.path);
 
-/** Takes nodes as they come, and gives them in order. */
+/** Collects znodes in any order, and returns them in traversal order. */
 export class ForeignNodes {
   readonly #breathe: Breathe;
   readonly #sorted: ForeignNode[][] = [];
@@ -54,9 +60,9 @@ export class ForeignNodes {
   }
 
   /**
-   * The nodes in order, each behind its parent, the root first.
+   * Returns the znodes in traversal order, starting with the root.
    *
-   * @throws UsageError BadExport when a node is there twice
+   * @throws UsageError BadExport if a path appears twice.
    */
   async inOrder(): Promise<NodeRecord[]> {
     this.#endRun();
@@ -86,10 +92,10 @@ async function merged(sorted: readonly ForeignNode[][], breathe: Breathe): Promi
   return runs[0] ?? [];
 }
 
-/** What came first stays first among equals, so that the later line is told as the one too many. */
+/** The merge is stable, so that a duplicate path is reported at its later line. */
 async function mergedPair(a: ForeignNode[], b: ForeignNode[], breathe: Breathe): Promise<ForeignNode[]> {
   const [firstOfB] = b;
-  // As nearly all are written.
+  // Fast path: most exports are already sorted.
   if (firstOfB === undefined || compare(a.at(-1) as ForeignNode, firstOfB) < 0) return a.concat(b);
   const out: ForeignNode[] = [];
   for (let taken = 0; out.length < a.length + b.length;) {
@@ -99,7 +105,12 @@ async function mergedPair(a: ForeignNode[], b: ForeignNode[], breathe: Breathe):
   return out;
 }
 
-/** A slice of a merge; in a function of its own, since loops that wait are slow ones. @param taken of `a` so far @returns the same afterwards */
+/**
+ * Merges one slice. This is a separate synchronous function, because a loop that contains `await` runs slowly.
+ *
+ * @param taken The number of elements of `a` merged so far.
+ * @returns The new value of `taken`.
+ */
 function mergeSome(a: readonly ForeignNode[], b: readonly ForeignNode[], out: ForeignNode[], taken: number): number {
   let i = taken;
   let j = out.length - taken;
@@ -117,7 +128,11 @@ function mergeSome(a: readonly ForeignNode[], b: readonly ForeignNode[], out: Fo
   return i;
 }
 
-/** A slice of the nodes, each behind the parents that did not come. @throws UsageError BadExport when a node is there twice */
+/**
+ * Appends one slice of znodes, each preceded by its missing ancestors.
+ *
+ * @throws UsageError BadExport if a path appears twice.
+ */
 function addWithParents(out: NodeRecord[], nodes: readonly ForeignNode[], from: number): void {
   let last = nodes[from - 1]?.record.path ?? null;
   for (let i = from; i < Math.min(nodes.length, from + SLICE); i++) {
@@ -129,7 +144,7 @@ function addWithParents(out: NodeRecord[], nodes: readonly ForeignNode[], from: 
   }
 }
 
-/** Of the nodes above a path those that did not come with the path before it, topmost first. */
+/** Returns the ancestors of `path` that have not been emitted yet, from the top down. `last` is the previous path. */
 function missingParents(path: string, last: string | null): string[] {
   const missing: string[] = [];
   for (let parent = parentOf(path); parent !== null && !isAbove(parent, last); parent = parentOf(parent))
@@ -137,7 +152,10 @@ function missingParents(path: string, last: string | null): string[] {
   return missing;
 }
 
-/** Whether a node has come when `last`, behind which comes something below the node, has. */
+/**
+ * Whether `parent` has already been emitted. In traversal order, that is the case exactly if the previous path `last`
+ * is in its subtree.
+ */
 function isAbove(parent: string, last: string | null): boolean {
   if (last === null) return false;
   return parent === '' || last === parent || last.startsWith(`${parent}/`);

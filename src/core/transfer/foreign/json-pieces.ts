@@ -1,7 +1,6 @@
 /**
- * A large JSON text in pieces that are parsed one by one, as its chunks come: parsed as a whole it would hold up
- * everything else. In: chunks. Out: values, each with its key and its line. Must hold: what is no JSON as a whole is
- * refused, with the line that shows it.
+ * Parses a large JSON text incrementally, because parsing it in one call would block the event loop. Each value is
+ * returned with its key and line number. Invalid JSON is rejected with the number of the offending line.
  */
 
 import { concatBytes } from '../../base/bytes.ts';
@@ -9,14 +8,19 @@ import { badExport } from '../format/layout.ts';
 import { exactText } from './bytes.ts';
 
 export interface JsonPiece {
-  /** Null in a list. */
+  /** The value's key in its object. Null for an array item. */
   readonly key: string | null;
   readonly value: unknown;
-  /** Where its key stands, or in a list its beginning. */
+  /** The line of the key, or the first line of an array item. */
   readonly line: number;
 }
 
-/** Whether a container is gone into, and not parsed as one. @param depth containers around it @param key null in a list */
+/**
+ * Decides whether the parser descends into a container instead of returning it as one value.
+ *
+ * @param depth The number of enclosing containers.
+ * @param key The container's key, or null for an array item.
+ */
 export type GoInto = (depth: number, key: string | null) => boolean;
 
 const LINE_FEED = 0x0a;
@@ -31,12 +35,12 @@ const CLOSE_OBJECT = 0x7d;
 
 const isSpace = (byte: number): boolean => byte === 0x20 || byte === LINE_FEED || byte === 0x09 || byte === 0x0d;
 
-/** What may come next between the pieces; `first...` also ends an empty container. */
+/** The token that may come next. In the `first…` states, the end of an empty container is also allowed. */
 type Awaited = 'value' | 'firstValue' | 'key' | 'firstKey' | 'colon' | 'next' | 'nothing';
 
 export class JsonPieces {
   readonly #goInto: GoInto;
-  /** How each container that was gone into ends. */
+  /** The closing bracket of each container that the parser has descended into. */
   readonly #ends: number[] = [];
   #awaited: Awaited = 'value';
   #key: string | null = null;
@@ -48,7 +52,7 @@ export class JsonPieces {
     this.#goInto = goInto;
   }
 
-  /** @throws UsageError BadExport */
+  /** @throws UsageError BadExport if the JSON is invalid. */
   push(chunk: Uint8Array): JsonPiece[] {
     const out: JsonPiece[] = [];
     for (let at = 0; at < chunk.length;) {
@@ -66,7 +70,11 @@ export class JsonPieces {
     return out;
   }
 
-  /** No more chunks. @throws UsageError BadExport when it is not whole */
+  /**
+   * Signals the end of the input.
+   *
+   * @throws UsageError BadExport if the JSON is truncated.
+   */
   end(): void {
     if (this.#awaited !== 'nothing')
       throw badExport(this.#line + this.#taken.lines, 'truncated: its JSON ends too early');
@@ -94,7 +102,7 @@ export class JsonPieces {
     }
   }
 
-  /** @returns whether the sign is done with; else a value begins with it */
+  /** @returns True if the byte was consumed, or false if it starts a value that the scanner must read. */
   #step(byte: number): boolean {
     const awaited = this.#awaited;
     const isFirst = awaited === 'firstValue' || awaited === 'firstKey';
@@ -139,15 +147,18 @@ export class JsonPieces {
   }
 }
 
-/** One value from its first byte to its last, over any number of chunks. Whether it is JSON is for its parser to say. */
+/**
+ * Collects the bytes of one JSON value across any number of chunks. It finds only the end of the value; `JSON.parse`
+ * validates it.
+ */
 class TakenValue {
   isOpen = false;
-  /** Line ends in it so far. */
+  /** The number of line breaks in the value so far. */
   lines = 0;
   #parts: Uint8Array[] = [];
   #depth = 0;
   #inText = false;
-  /** The last chunk ended within a text behind a backslash that escapes what comes. */
+  /** Whether the previous chunk ended inside a string, directly after an escaping backslash. */
   #escapes = false;
 
   open(): void {
@@ -162,10 +173,10 @@ class TakenValue {
     return { bytes, lines: this.lines };
   }
 
-  /** @returns behind its last byte; null when it goes on in the next chunk */
+  /** @returns The offset after the value's last byte, or null if the value continues in the next chunk. */
   take(chunk: Uint8Array, from: number): number | null {
     const end = this.#endIn(chunk, from);
-    // Whoever gives chunks may use their memory again.
+    // Copy an incomplete value, because the caller may reuse the chunk's buffer.
     this.#parts.push(end === null ? chunk.slice(from) : chunk.subarray(from, end));
     return end;
   }
@@ -190,7 +201,7 @@ class TakenValue {
     return null;
   }
 
-  /** The quote that ends a text; below 0 when it goes on in the next chunk. */
+  /** Returns the offset of the quote that closes the string, or -1 if the string continues in the next chunk. */
   #endOfText(chunk: Uint8Array, from: number): number {
     let at = from;
     if (this.#escapes) at++;

@@ -1,7 +1,8 @@
 /**
- * zk_shell's exports (github.com/rgs1/zk_shell: `cp` and `mirror` to `json://...`, JSONProxy in copy_util.py): one
- * JSON object from absolute paths to `{ "content": base64 or null, "acls": [{ "perms", "id": { "scheme", "id" } }] }`,
- * in any order. It holds no kinds; ephemerals are left out by zk_shell.
+ * Parses exports from zk_shell (github.com/rgs1/zk_shell: `cp` and `mirror` to `json://...`, JSONProxy in
+ * copy_util.py). The file is one JSON object that maps absolute paths, in any order, to `{ "content": base64 or null,
+ * "acls": [{ "perms", "id": { "scheme", "id" } }] }`. It does not record znode kinds, and zk_shell omits ephemeral
+ * znodes.
  */
 
 import { OPEN_ACL, Perms, type Acl } from '../../model/acl.ts';
@@ -12,7 +13,7 @@ import type { Base64 } from '../ports.ts';
 import { foreignRecord, type ForeignNode, type ReadPieces } from './in-order.ts';
 import { JsonPieces, type JsonPiece } from './json-pieces.ts';
 
-/** Its nodes below `/`, as they come. */
+/** Creates a streaming parser that returns znodes with paths relative to `/`. */
 export const zkShellPieces: ReadPieces = ({ base64 }) => {
   const pieces = new JsonPieces((depth) => depth === 0);
   return {
@@ -50,7 +51,7 @@ function contentOf(content: unknown, base64: Base64, refuse: Refuse): Uint8Array
   return base64.decode(content) ?? refuse('content: not base64');
 }
 
-/** Returns null if the znode has no entries. Missing fields have zk_shell's defaults (ACLReader.from_dict). */
+/** Returns null if the znode has no ACL entries. Missing fields get zk_shell's defaults (ACLReader.from_dict). */
 function aclsOf(acls: unknown, refuse: Refuse): readonly Acl[] | null {
   if (acls === undefined) return null;
   if (!Array.isArray(acls)) return refuse('acls: no list');

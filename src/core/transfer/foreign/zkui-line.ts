@@ -1,18 +1,25 @@
-/** Nodes as zkui's format has them (zkui.ts), for those who edit in it. Must hold: what is read back is what was written. */
+/**
+ * Writes znodes in zkui's editable text format. A znode is written only if parsing the line gives back exactly the same
+ * znode.
+ */
 
 import { utf8Text } from '../../base/text.ts';
 import { nodeName, parentPath } from '../../model/zpath.ts';
 import { WITHHELD } from './zkui.ts';
 
 /**
- * Why a node has no line in this format:
- * - equalsSign: one in its path ends the path too early
- * - notText: bytes that are no UTF-8
- * - lineEnds: carriage returns, and line feeds written out (`\n`), come back as others
+ * Why a znode cannot be written in zkui's format.
+ * - equalsSign: the path contains `=`, which is the field separator.
+ * - notText: the value is not valid UTF-8.
+ * - lineEnds: the value would be read back differently, for example because it has a carriage return or a literal `\n`.
  */
 export type Unfit = 'equalsSign' | 'notText' | 'lineEnds';
 
-/** The line of a node. @param path absolute; not the root, which has no name */
+/**
+ * Formats a znode as a `path=name=value` line.
+ *
+ * @param path An absolute path other than the root, which has no name.
+ */
 export function zkuiLine(path: string, data: Uint8Array | null): { readonly line: string } | { readonly unfit: Unfit } {
   if (path.includes('=')) return { unfit: 'equalsSign' };
   const text = utf8Text(data ?? new Uint8Array(0));

@@ -1,7 +1,7 @@
 /**
- * zkui's exports (github.com/DeemOpen/zkui: Export.java, ZooKeeperUtil.java): a comment, then a line for each node
- * without children, `path=name=value`. Line feeds within a value stand as `\n`, carriage returns are dropped, and
- * null is empty: that is lost where zkui writes it. No ACLs, no kinds; nodes with children only as parents.
+ * Parses exports from zkui (github.com/DeemOpen/zkui: Export.java, ZooKeeperUtil.java). After a comment, the file has
+ * one `path=name=value` line for each leaf znode. The format is lossy: line feeds become `\n`, carriage returns are
+ * dropped, and null becomes empty. It has no ACLs and no znode kinds, and parents appear only within paths.
  */
 
 import { encodeUtf8 } from '../../base/text.ts';
@@ -13,10 +13,13 @@ import type { NodeRecord } from '../record.ts';
 import { exactText } from './bytes.ts';
 import { foreignRecord, impliedRecord, type ForeignNode, type ReadPieces } from './in-order.ts';
 
-/** What zkui gives people without its admin role for nodes whose names hold "password" or "pwd". */
+/** The placeholder that zkui shows to non-admin users for znodes whose names contain "password" or "pwd". */
 export const WITHHELD = 'SOPA/PIPA BLACKLISTED VALUE';
 
-/** Its nodes below `/`, as they come. Those whose value zkui withheld are as if only their parents' children list spoke of them. */
+/**
+ * Creates a streaming parser that returns znodes with paths relative to `/`. A znode whose value zkui redacted is
+ * treated as implied, so its value is never overwritten.
+ */
 export const zkuiPieces: ReadPieces = () => {
   const lines = new LineSplitter();
   let line = 0;
@@ -31,7 +34,7 @@ export const zkuiPieces: ReadPieces = () => {
   };
 };
 
-/** The first two signs of equality are what zkui itself goes by when it imports. */
+/** Splits at the first two `=` characters, as zkui's own import does. */
 function recordOf(line: string, number: number): NodeRecord {
   if (line.startsWith('-'))
     throw badExport(number, 'a deletion, which is no part of an export: delete the node by itself');

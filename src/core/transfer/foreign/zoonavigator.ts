@@ -1,8 +1,9 @@
 /**
- * ZooNavigator's exports (github.com/elkozmon/zoonavigator-api: ApiController.getExportNodes, JsonCofree, JsonZNodeExport,
- * JsonAcl): a list of trees, each `{ "h": node, "t": [trees below it] }`, with nodes as `{ "acl": [{ "scheme", "id",
- * "permissions": ["create", ...] }], "path", "data": base64 }`. The top of each tree was taken out of its place: it is
- * `/name`. No kinds, and null is empty.
+ * Parses exports from ZooNavigator (github.com/elkozmon/zoonavigator-api: ApiController.getExportNodes, JsonCofree,
+ * JsonZNodeExport, JsonAcl). The file is a list of trees, each `{ "h": node, "t": [subtrees] }`. A node is `{ "acl": [{
+ * "scheme", "id", "permissions": ["create", ...] }], "path", "data": base64
+ * }`. The root of each tree has the path `/name`, wherever it came from. The format has no znode kinds, and stores null
+ * data as empty.
  */
 
 import { Perms, type Acl } from '../../model/acl.ts';
@@ -21,7 +22,6 @@ const PERMISSIONS: Readonly<Record<string, number>> = {
   admin: Perms.ADMIN,
 };
 
-/** Its nodes, as they come. */
 export const zooNavigatorPieces: ReadPieces = ({ base64 }) => {
   const pieces = new JsonPieces((_depth, key) => key === null || key === 't');
   return {

@@ -1,7 +1,7 @@
 /**
- * A text file as it was written, whatever saved it since: Windows' editors put a byte order mark in front and CR LF at
- * the ends of lines, PowerShell's `>` makes UTF-16 of it. No format that is read here has a bare line end within a
- * value, so that nothing of anybody's data is taken away.
+ * Undoes the changes that Windows tools make when they save a text file. Editors add a byte order mark and CRLF line
+ * endings, and PowerShell's `>` converts to UTF-16. No supported format has a raw line break inside a value, so this
+ * never changes znode data.
  */
 
 import { concatBytes } from '../../base/bytes.ts';
@@ -10,14 +10,14 @@ import { encodeUtf8 } from '../../base/text.ts';
 const CARRIAGE_RETURN = 0x0d;
 const LINE_FEED = 0x0a;
 const UTF8_MARK = [0xef, 0xbb, 0xbf];
-/** As many bytes tell the encoding. */
+/** The number of bytes needed to detect the encoding. */
 const SNIFFED_BYTES = 4;
 
-/** @param chunks unpacked @returns UTF-8 without a mark, lines ended by line feeds */
+/** Converts decompressed chunks to UTF-8 with LF line endings and no byte order mark. */
 export async function* asWritten(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let held = false;
   for await (const chunk of inUtf8(chunks)) {
-    // A carriage return at the end of a chunk waits for what comes behind it.
+    // A carriage return at the end of a chunk is held back until the next byte is known.
     const whole: Uint8Array = held ? concatBytes([Uint8Array.of(CARRIAGE_RETURN), chunk]) : chunk;
     held = whole.at(-1) === CARRIAGE_RETURN;
     const out = withoutReturns(held ? whole.subarray(0, -1) : whole);
@@ -43,7 +43,7 @@ async function* inUtf8(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8A
   if (first !== null && first.length > 0) yield withoutMark(first);
 }
 
-/** What begins with a mark, or with a sign of ASCII and a zero beside it, is UTF-16. */
+/** Text is UTF-16 if it starts with a UTF-16 byte order mark, or with an ASCII character next to a zero byte. */
 function utf16Of([a = 0, b = 0]: Uint8Array): Utf16 | null {
   if (a === 0xff && b === 0xfe) return new Utf16(true, 2);
   if (a === 0xfe && b === 0xff) return new Utf16(false, 2);
@@ -53,7 +53,7 @@ function utf16Of([a = 0, b = 0]: Uint8Array): Utf16 | null {
 class Utf16 {
   readonly markBytes: number;
   readonly #littleEndian: boolean;
-  /** Half a unit, or half a pair: it waits for the rest. */
+  /** An incomplete code unit or surrogate pair, held until the next chunk. */
   #held: Uint8Array = new Uint8Array(0);
 
   constructor(littleEndian: boolean, markBytes: number) {

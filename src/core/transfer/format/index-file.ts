@@ -1,7 +1,7 @@
 /**
- * An export that is looked into at any node: checked to its end once, then read where a node stands. In: a file.
- * Out: its nodes by path. Must hold: the data of an export of ours stays in its file; whoever changed the file meanwhile
- * is found out before what it has now is taken for what it had.
+ * Provides random access to the znodes of an export. The file is validated and indexed once, and each znode is then
+ * read on demand. The data of a Zooscope export stays on disk. A read fails if the file was changed so that the znode
+ * is no longer at its indexed position.
  */
 
 import { bytesBehind } from '../../base/bytes.ts';
@@ -22,25 +22,31 @@ import { fieldsOf, LineProblem, parseNode } from './parse.ts';
 import { ExportReader, type ExportPart } from './read.ts';
 import { needsSorting } from './unordered.ts';
 
-/** Each takes some 150 bytes of memory. */
+/** Each indexed znode takes about 150 bytes of memory. */
 export const INDEXED_NODES_MAX = 4_000_000;
 
 export interface IndexedFile {
   readonly facts: FileFacts;
   readonly nodes: number;
-  /** By its relative path; null when the file does not have it. */
+  /** Looks up a znode by its relative path. Returns null if the file does not contain it. */
   find(path: string): IndexedNode | null;
-  /** The names of a node's children, in order. */
+  /** Returns the sorted names of a znode's children. */
   childNames(node: IndexedNode): string[];
-  /** A node with its data and ACL, from the file. @throws UsageError FileFailed, BadExport (it was changed); CancelledError */
+  /**
+   * Reads a znode's data and ACL from the file.
+   *
+   * @throws UsageError FileFailed if the file cannot be read, or BadExport if it has changed.
+   * @throws CancelledError if the signal is cancelled.
+   */
   read(path: string, node: IndexedNode, signal: CancelSignal | undefined): Promise<NodeRecord>;
 }
 
 /**
- * Goes through a file to its end, and remembers where everything is.
+ * Reads a whole export and records the position of every znode.
  *
- * @param onNodes told how many nodes have been gone through
- * @throws UsageError BadExport with the line and the reason, FileFailed, TooManyNodes; CancelledError
+ * @param onNodes Called with the number of znodes indexed so far.
+ * @throws UsageError BadExport (with the line number and the reason), FileFailed or TooManyNodes.
+ * @throws CancelledError if the signal is cancelled.
  */
 export async function indexFile(
   input: ExportInput,
@@ -86,11 +92,12 @@ async function indexOwn(
     take(reader.push(chunk));
   take(reader.end());
   index.end();
-  // What an editor saved has its nodes elsewhere than they were written: then they are looked for from the beginning.
+  // If an editor changed the encoding or the line endings, the indexed offsets differ from the file offsets. Reads must
+  // then scan from the start.
   const isAsWritten = reader.position === fileBytes;
   const chunksFrom: ChunksFrom = (position) =>
     isAsWritten ? input.chunks(position) : bytesBehind(position, asWritten(input.chunks()));
-  // A file that was gone through to its end has a header.
+  // The file was read to its end without an error, so it has a header.
   return fileOf(factsOfHeader(reader.header as ExportHeader), index, (path, position, until) =>
     readLineAt(input.name, chunksFrom(position), tools, path, until),
   );
@@ -105,7 +112,9 @@ async function* counted(chunks: AsyncIterable<Uint8Array>, told: (bytes: number)
   }
 }
 
-/** Another program's export, or one that has to be sorted, is held in memory as a whole, within the bounds of its reader. */
+/**
+ * Loads the whole export into memory. This is needed for exports from other tools and for exports that must be sorted.
+ */
 async function indexInMemory(
   input: ExportInput,
   tools: TransferTools,
@@ -158,7 +167,7 @@ async function readLineAt(
   throw new UsageError('BadExport', `${name} was changed since it was opened: open it again`);
 }
 
-/** @returns null for a line that is no node's */
+/** @returns Null if the line is not a valid znode line. */
 function nodeOf(line: Uint8Array, { base64 }: TransferTools): NodeRecord | null {
   try {
     return parseNode(fieldsOf(decodeUtf8(line, 0, line.length - 1)), base64);

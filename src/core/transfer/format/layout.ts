@@ -1,6 +1,7 @@
 /**
- * The export format, version 1 (docs/export-format.md): JSON Lines in UTF-8, each line ended by a line feed. A header,
- * a line for each node in the order of ../order.ts, a trailer with counts and a checksum of everything before it.
+ * Defines version 1 of the export format (docs/export-format.md), which is JSON Lines in UTF-8 with LF line endings. A
+ * file has a header, one line per znode in traversal order, and a trailer with counts and a checksum of everything
+ * before it.
  */
 
 import { UsageError } from '../../model/errors.ts';
@@ -8,68 +9,77 @@ import { UsageError } from '../../model/errors.ts';
 export const FORMAT_NAME = 'zooscope-export';
 export const FORMAT_VERSION = 1;
 
-/** Longest line that is read, bytes: the largest node that a server can hold by default, many times over. */
+/** The maximum length of a line. It is many times the size of the largest znode that a server accepts by default. */
 export const LINE_BYTES_MAX = 64 * 1024 * 1024;
 
-/** The trailer ends with this, the checksum and `"}`. What it covers ends with this, too. */
+/**
+ * The trailer ends with this text, the checksum and `"}`. The checksum covers everything up to and including this text.
+ */
 export const CHECKSUM_KEY = ',"sha256":"';
 export const TRAILER_START = '{"end":true';
 
 export interface ExportOptions {
-  /** Whether ephemeral nodes are in it. */
+  /** Whether the export includes ephemeral znodes. */
   readonly ephemerals: boolean;
-  /** Whether ACLs are in it. */
+  /** Whether the export includes ACLs. */
   readonly acl: boolean;
-  /** How kinds were told: by the protocol (containers and TTL nodes look persistent) or by a data directory. */
+  /**
+   * The source of the znode kinds: the protocol, which reports container and TTL znodes as persistent, or a data
+   * directory.
+   */
   readonly kinds: 'protocol' | 'data-directory';
 }
 
 export interface ExportHeader {
   readonly version: number;
-  /** The connect string, chroot included, without credentials. */
+  /** The connect string, including the chroot but without credentials. */
   readonly source: string;
-  /** The server that the walk began on. */
+  /** The server to which the export was connected when it started. */
   readonly server: string | null;
-  /** The path that was exported. */
+  /** The path of the exported subtree. */
   readonly root: string;
-  /** Wall clock, ms. */
+  /** The time of the export, as Unix time in milliseconds. */
   readonly atMs: number;
-  /** The last transaction before the walk. */
+  /** The last zxid before the export started. */
   readonly zxid: bigint | null;
   readonly options: ExportOptions;
 }
 
-/** What was left out, by reason. */
+/** The number of znodes that were not exported, for each reason. */
 export interface LeftOut {
   readonly ephemeral: number;
-  /** The `/zookeeper` of the server itself. */
+  /** The server's own `/zookeeper` subtree. */
   readonly system: number;
-  /** Nodes that this session may not read, each with all that is below it. */
+  /** The znodes that the session may not read. Their descendants are skipped too. */
   readonly unreadable: number;
-  /** Nodes that were listed and gone when they were read. */
+  /** The znodes that were deleted between being listed and being read. */
   readonly vanished: number;
 }
 
 export interface ExportTrailer {
   readonly nodes: number;
-  /** Of data, in all. */
+  /** The total size of all znode data. */
   readonly bytes: number;
-  /** Nodes marked as changed. */
+  /** The number of znodes that changed while they were being read. */
   readonly changed: number;
   readonly left: LeftOut;
-  /** The last transaction after the walk. */
+  /** The last zxid after the export finished. */
   readonly zxid: bigint | null;
 }
 
-/** What a failure carries whose file can be taken all the same, if it was changed on purpose (ExportInput.edited). */
+/** Marks the errors that do not apply if the user confirms that the file was edited on purpose (ExportInput.edited). */
 export const EDITED_REASON = 'reason.editedExport';
 
-/** A file whose lines are sound, and whose end does not fit them. */
+/** Creates the error for a file whose lines are valid, but whose order or trailer shows that it was edited. */
 export function editedExport(line: number, what: string): UsageError {
   return new UsageError('BadExport', `line ${line}: ${what}`, { key: EDITED_REASON, params: { line, cause: what } });
 }
 
-/** A file that is not taken, with the line that shows why. @param line counted from 1; 0 where no line is to blame */
+/**
+ * Creates the error for an invalid export file.
+ *
+ * @param line The line number, starting at 1. Use 0 if the error concerns no particular line.
+ */
 export function badExport(line: number, reason: string): UsageError {
   return new UsageError('BadExport', line === 0 ? reason : `line ${line}: ${reason}`);
 }

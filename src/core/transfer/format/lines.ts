@@ -1,4 +1,4 @@
-/** Chunks to lines, each as its bytes. Must hold: a line is bounded, and nothing is copied that lies in one chunk. */
+/** Splits byte chunks into lines of limited length. A line that lies within one chunk is not copied. */
 
 import { concatBytes } from '../../base/bytes.ts';
 import { badExport, LINE_BYTES_MAX } from './layout.ts';
@@ -15,25 +15,25 @@ export class LineSplitter {
     this.#lineBytesMax = lineBytesMax;
   }
 
-  /** Lines that were given out. */
+  /** The number of lines returned so far. */
   get lines(): number {
     return this.#lines;
   }
 
-  /** Bytes behind the last line end. */
+  /** The number of buffered bytes after the last line break. */
   get held(): number {
     return this.#held;
   }
 
-  /** What stands behind the last line end. */
+  /** Returns the buffered bytes after the last line break. */
   rest(): Uint8Array {
     return concatBytes(this.#parts);
   }
 
   /**
-   * Takes a chunk and gives the lines that it ends, each with its line feed. They are views of the chunk.
+   * Returns the lines that this chunk completes, each with its line feed. The lines may be views into the chunk.
    *
-   * @throws UsageError BadExport when a line is too long
+   * @throws UsageError BadExport if a line is too long.
    */
   push(chunk: Uint8Array): Uint8Array[] {
     const out: Uint8Array[] = [];
@@ -49,7 +49,7 @@ export class LineSplitter {
       start = end + 1;
     }
     if (start < chunk.length) {
-      // Whoever gives chunks may use their memory again.
+      // Copy the remainder, because the caller may reuse the chunk's buffer.
       this.#parts.push(chunk.slice(start));
       this.#held += chunk.length - start;
       if (this.#held > this.#lineBytesMax) throw badExport(this.#lines + 1, `longer than ${this.#lineBytesMax} bytes`);

@@ -1,7 +1,6 @@
 /**
- * Where each node of an export is, and what its Stat says, without its data: what a tree on screen needs of it.
- * In: nodes in the one order (../order.ts). Out: nodes by path, and the children of one. Must hold: what it takes grows
- * with the number of nodes and never with their data.
+ * Indexes the file position and the Stat of each znode in an export, which is all that the tree view needs. Znodes must
+ * be added in traversal order. Memory use depends on the number of znodes, and never on the size of their data.
  */
 
 import type { Stat } from '../../model/stat.ts';
@@ -9,22 +8,25 @@ import { isAtOrBelow, namesOf } from '../order.ts';
 import type { Kind, NodeRecord } from '../record.ts';
 import { KINDS } from '../record.ts';
 
-/** The 64-bit fields of a Stat, and the others: a row of numbers for each node. */
+/** The 64-bit and 32-bit Stat fields are stored in two typed arrays, with one row per znode. */
 const LONG = ['czxid', 'mzxid', 'ctime', 'mtime', 'ephemeralOwner', 'pzxid'] as const;
 const SHORT = ['version', 'cversion', 'aversion', 'dataLength', 'numChildren'] as const;
-/** Behind the short ones: 1 where the file tells the Stat, and twice the place of the kind. */
+/**
+ * Each 32-bit row has an extra flags column. Bit 0 is set if the file has a Stat, and the higher bits hold the index of
+ * the znode's kind.
+ */
 const SHORT_WIDTH = SHORT.length + 1;
 
 const FIRST_CAPACITY = 1024;
 
-/** What is known of a node without reading it. */
+/** The information about a znode that is available without reading the file. */
 export interface IndexedNode {
   readonly place: number;
-  /** Its data's length and its number of children always; the rest is 0 where `hasStat` is false. */
+  /** `dataLength` and `numChildren` are always set. The other fields are 0 if `hasStat` is false. */
   readonly stat: Stat;
   readonly hasStat: boolean;
   readonly kind: Kind;
-  /** Those that are in the file; the Stat counts those that the node had. */
+  /** The number of children in the file. `stat.numChildren` counts those that the znode had at export time. */
   readonly childCount: number;
 }
 
@@ -32,21 +34,27 @@ export class NodeIndex {
   readonly #names: string[] = [];
   #longs = new BigInt64Array(FIRST_CAPACITY * LONG.length);
   #shorts = new Int32Array(FIRST_CAPACITY * SHORT_WIDTH);
-  /** Behind the last node below each. */
+  /** For each znode, the index after its last descendant. */
   #ends = new Uint32Array(FIRST_CAPACITY);
   #childCounts = new Uint32Array(FIRST_CAPACITY);
-  /** Where each stands in the file. */
+  /** For each znode, its position in the file. */
   #positions = new Float64Array(FIRST_CAPACITY);
-  /** The nodes that the next one may be below, from the root on. */
+  /** The stack of znodes that may be ancestors of the next one, starting with the root. */
   #above: { readonly place: number; readonly path: string }[] = [];
-  /** The children of the parent that was asked for last: rows on screen are siblings. */
+  /**
+   * Caches the children of the most recently queried parent, because the tree view looks up siblings one after another.
+   */
   #siblings: { readonly parent: number; readonly places: Uint32Array } | null = null;
 
   get size(): number {
     return this.#names.length;
   }
 
-  /** Adds the next node. @param position where it stands in its file */
+  /**
+   * Adds the next znode.
+   *
+   * @param position The znode's position in its file.
+   */
   add(record: NodeRecord, position: number): void {
     const place = this.#names.length;
     if (place === this.#ends.length) this.#grow();
@@ -61,12 +69,12 @@ export class NodeIndex {
     this.#keepStat(place, record);
   }
 
-  /** No more nodes. */
+  /** Completes the index after the last znode has been added. */
   end(): void {
     while (this.#above.length > 0) this.#close(this.#names.length);
   }
 
-  /** A node by its relative path; null when there is none. */
+  /** Looks up a znode by its relative path. Returns null if there is none. */
   find(path: string): IndexedNode | null {
     let place = 0;
     for (const name of namesOf(path)) {
@@ -77,7 +85,7 @@ export class NodeIndex {
     return place < this.size ? this.#at(place) : null;
   }
 
-  /** The names of a node's children, in order. */
+  /** Returns the sorted names of a znode's children. */
   childNames({ place }: IndexedNode): string[] {
     return Array.from(this.#children(place), (child) => this.#names[child] as string);
   }
@@ -121,12 +129,12 @@ export class NodeIndex {
     SHORT.forEach((field, i) => (this.#shorts[place * SHORT_WIDTH + i] = stat[field]));
   }
 
-  /** The last node that is open has nothing more below it. */
+  /** Closes the innermost open znode, because it has no more descendants. */
   #close(end: number): void {
     const { place } = this.#above.pop() as { place: number };
     this.#ends[place] = end;
     const at = place * SHORT_WIDTH;
-    // Where the file does not tell how many there were, those that it has are what is known.
+    // If the file has no Stat for the znode, use the number of children that the file contains.
     if (((this.#shorts[at + SHORT.length] as number) & 1) === 0)
       this.#shorts[at + SHORT.indexOf('numChildren')] = this.#childCounts[place] as number;
   }
@@ -139,7 +147,7 @@ export class NodeIndex {
     return places;
   }
 
-  /** Siblings are in the order of their code units. */
+  /** Finds a child by binary search. Siblings are sorted by UTF-16 code units. */
   #childNamed(parent: number, name: string): number | null {
     const places = this.#children(parent);
     let low = 0;

@@ -1,6 +1,6 @@
 /**
- * A file of nodes, whoever wrote it: its format by its first bytes, and all of it checked before anything is done with
- * it. In: a file. Out: what it says of itself, and its nodes in the one order.
+ * Opens an export in any supported format. The format is detected from the first bytes, and the whole file is validated
+ * before it is used.
  */
 
 import { concatBytes } from '../../base/bytes.ts';
@@ -14,12 +14,12 @@ import { badExport, type ExportHeader } from './layout.ts';
 import { readExport } from './read.ts';
 import { needsSorting, readUnordered } from './unordered.ts';
 
-/** So many bytes tell the format, white space before them included. */
+/** The number of bytes used to detect the format, including leading whitespace. */
 const SNIFFED_BYTES = 4096;
-/** Nodes of a foreign file that are given out at a time. */
+/** The number of znodes per batch for an export that is held in memory. */
 const BATCH = 500;
 
-/** Finds out a file's format and goes through it to its end. See CheckFile. */
+/** Detects a file's format and validates the whole file. See ExportFileValidator. */
 export const checkFile: CheckFile = async (input, tools, onNodes) => {
   const format = await sniff(input);
   if (format === 'zooscope') {
@@ -35,7 +35,11 @@ export const checkFile: CheckFile = async (input, tools, onNodes) => {
   return { facts, nodes: records.length, bytes, records: () => batches(records) };
 };
 
-/** Reads a file whose nodes stand in any order, and sorts them. @throws UsageError BadExport, FileFailed; what `onNodes` throws */
+/**
+ * Reads an export whose znodes may be in any order, and sorts them. Errors from `onNodes` are rethrown.
+ *
+ * @throws UsageError BadExport if the file is invalid, or FileFailed if it cannot be read.
+ */
 export async function readIntoMemory(
   input: ExportInput,
   tools: TransferTools,
@@ -47,7 +51,7 @@ export async function readIntoMemory(
   return { facts: factsOfHeader(header), records };
 }
 
-/** What an export of ours says of itself. */
+/** Extracts the file's metadata from the header of a Zooscope export. */
 export function factsOfHeader({ source, root, atMs, zxid, options }: ExportHeader): FileFacts {
   return {
     format: 'zooscope',
@@ -61,7 +65,11 @@ export function factsOfHeader({ source, root, atMs, zxid, options }: ExportHeade
   };
 }
 
-/** Whose format it is, by its first bytes. @throws UsageError BadExport, FileFailed */
+/**
+ * Detects which tool wrote a file, from its first bytes.
+ *
+ * @throws UsageError BadExport if the format is unknown, or FileFailed if the file cannot be read.
+ */
 export async function sniff(input: ExportInput): Promise<FileFacts['format']> {
   const parts: Uint8Array[] = [];
   let length = 0;
@@ -72,9 +80,9 @@ export async function sniff(input: ExportInput): Promise<FileFacts['format']> {
   }
   if (length === 0) throw badExport(0, 'empty');
   const text = decodeUtf8(concatBytes(parts)).trimStart();
-  // An object whose first key is a path; the header of an export of ours begins with another.
+  // zk_shell writes an object whose first key is a path. The header of a Zooscope export starts with a different key.
   if (/^\{\s*("\/|\}?$|\})/.test(text)) return 'zk_shell';
-  // A list of trees, or of none.
+  // ZooNavigator writes a list of trees, which may be empty.
   if (/^\[\s*(\{|\]|$)/.test(text)) return 'zoonavigator';
   if (/^\{\n[^]*"zooscope-export"/.test(text))
     throw badExport(1, 'an export that was laid out: each object needs one line (jq -c writes it so)');
@@ -108,7 +116,7 @@ async function checkOwn(
   return { facts, nodes, bytes, records: () => ownRecords(input, tools) };
 }
 
-/** The file may have been changed since it was checked, so that it is checked again on the way. */
+/** The file may have changed since it was validated, so it is validated again while it is read. */
 async function* ownRecords(input: ExportInput, tools: TransferTools): AsyncGenerator<readonly NodeRecord[]> {
   for await (const part of readExport(input, tools)) if (part.kind === 'nodes') yield part.nodes;
 }

@@ -1,4 +1,4 @@
-/** Lines to records (format/layout.ts). Whatever is not as the format says is refused with what is wrong about it. */
+/** Parses the lines of an export into records. Anything that violates the format is rejected with a specific reason. */
 
 import { encodeUtf8 } from '../../base/text.ts';
 import { OPEN_ACL, parseAcl, type Acl } from '../../model/acl.ts';
@@ -10,7 +10,7 @@ import type { Base64 } from '../ports.ts';
 import { KINDS, type Kind, type NodeRecord } from '../record.ts';
 import { FORMAT_NAME, FORMAT_VERSION, type ExportHeader, type ExportTrailer } from './layout.ts';
 
-/** Why a line is refused, one clause. Caught where the line's number is known. */
+/** Describes why a line is invalid. It is thrown here, and caught by the code that knows the line number. */
 export class LineProblem {
   readonly reason: string;
 
@@ -21,13 +21,12 @@ export class LineProblem {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Ends the reading of a line. */
 function refuse(reason: string): never {
   // oxlint-disable-next-line typescript/only-throw-error -- never leaves this folder
   throw new LineProblem(reason);
 }
 
-/** The object of a line. */
+/** Parses a line that must contain a JSON object. */
 export function fieldsOf(text: string): Fields {
   let value: unknown;
   try {
@@ -39,7 +38,7 @@ export function fieldsOf(text: string): Fields {
   return value as Fields;
 }
 
-/** The first line. A newer version is refused by its number, whatever else the line says. */
+/** Parses the first line. A newer format version is rejected before any other field is checked. */
 export function parseHeader(fields: Fields): ExportHeader {
   if (fields['format'] !== FORMAT_NAME)
     refuse('not the header of an export. A file becomes the value of one node by `create PATH @FILE` in zooscope sh');
@@ -68,7 +67,6 @@ export function parseHeader(fields: Fields): ExportHeader {
   };
 }
 
-/** The line of a node. */
 export function parseNode(fields: Fields, base64: Base64): NodeRecord {
   const path = text(fields['path'], 'path');
   const problem = path === '' ? null : pathProblem(`/${path}`);
@@ -88,7 +86,7 @@ export function parseNode(fields: Fields, base64: Base64): NodeRecord {
   };
 }
 
-/** The last line, without its checksum. */
+/** Parses the last line. It returns the checksum, but does not verify it. */
 export function parseTrailer(fields: Fields): ExportTrailer & { readonly sha256: string } {
   const left = fields['left'];
   if (typeof left !== 'object' || left === null) refuse('left: missing');
@@ -138,14 +136,14 @@ function parseAclField(value: unknown): readonly Acl[] | null {
   });
 }
 
-/** The server takes any 32 bits for permissions (PrepRequestProcessor.fixupACL does not look at them). */
+/** The server accepts any 32-bit value as permissions (PrepRequestProcessor.fixupACL does not check them). */
 function permsOf(value: unknown): number {
   return Number.isInteger(value) && ((value as number) | 0) === value
     ? (value as number)
     : refuse('acl: perms: no 32-bit number');
 }
 
-/** A mark is there as `true`, or not at all. */
+/** Parses an optional boolean field, which is false if it is absent. */
 function mark(value: unknown, name: string): boolean {
   if (value !== undefined && typeof value !== 'boolean') return refuse(`${name}: neither true nor false`);
   return value === true;
@@ -157,7 +155,7 @@ function parseStat(value: unknown, dataLength: number): Stat {
   const created = statId(czxid);
   return {
     czxid: created,
-    // Most nodes were never changed, and have neither children nor an owner.
+    // Skip parsing in the common case: most znodes were never modified, and have no children and no owner.
     mzxid: mzxid === czxid ? created : statId(mzxid),
     ctime: time(ctime),
     mtime: time(mtime),

@@ -1,7 +1,6 @@
 /**
- * An export read as a stream, and checked as it is read: order, parents, counts, checksum. In: chunks. Out: the
- * header, nodes in batches, the trailer. Must hold: what `readExport` has gone through to its end without throwing
- * is exactly what was written.
+ * Reads an export as a stream, and validates its order, parents, counts and checksum along the way. If `readExport`
+ * reaches the end without throwing, the content is exactly what was written.
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
@@ -23,17 +22,18 @@ import {
 import { LineSplitter } from './lines.ts';
 import { fieldsOf, LineProblem, parseHeader, parseNode, parseTrailer } from './parse.ts';
 
-/** What comes out of an export, in this order: one header, batches of nodes, one trailer. */
+/** An export yields one header, then batches of znodes, and then one trailer. */
 export type ExportPart =
   | { readonly kind: 'header'; readonly header: ExportHeader }
-  /** `positions`: where the line of each begins, in bytes before compression. */
+  /** `positions` holds the offset of each znode's line in the uncompressed file. */
   | { readonly kind: 'nodes'; readonly nodes: readonly NodeRecord[]; readonly positions: readonly number[] }
   | { readonly kind: 'trailer'; readonly trailer: ExportTrailer };
 
 /**
  * Reads a whole export.
  *
- * @throws UsageError BadExport with the line and the reason: truncated, edited, of a newer format, no export at all
+ * @throws UsageError BadExport with the line number and the reason if the file is truncated, was edited, has a newer
+ *   format or is not an export.
  */
 export async function* readExport(input: ExportInput, tools: TransferTools): AsyncGenerator<ExportPart> {
   const reader = new ExportReader(tools, input.edited === true);
@@ -41,7 +41,11 @@ export async function* readExport(input: ExportInput, tools: TransferTools): Asy
   yield* reader.end();
 }
 
-/** Goes through an export to its end. @returns what it says of itself @throws UsageError BadExport */
+/**
+ * Validates a whole export, and returns its header and trailer.
+ *
+ * @throws UsageError BadExport if the file is invalid.
+ */
 export async function checkExport(
   input: ExportInput,
   tools: TransferTools,
@@ -56,10 +60,10 @@ export async function checkExport(
   return { header, trailer };
 }
 
-/** Is handed each node with the number of its line. */
+/** Receives each znode with its line number. */
 type Collect = (node: NodeRecord, line: number) => void;
 
-/** The reader itself, for those who bring the chunks. */
+/** An incremental export parser for callers that supply the chunks themselves. */
 export class ExportReader {
   readonly #tools: TransferTools;
   readonly #sum: Sha256;
@@ -71,18 +75,18 @@ export class ExportReader {
   #header: ExportHeader | null = null;
   #last: string | null = null;
   #ended = false;
-  /** What the nodes so far amount to. */
+  /** The running totals of the znodes read so far, for comparison with the trailer. */
   nodes = 0;
   bytes = 0;
   changed = 0;
-  /** Bytes up to the end of the last line that was taken. */
+  /** The total size of the lines that were parsed successfully, excluding blank lines. */
   takenBytes = 0;
-  /** Bytes up to the end of the last line that came. */
+  /** The offset after the last complete line that was received. */
   position = 0;
 
   /**
-   * @param edited as in ExportInput
-   * @param collect for who sorts the nodes: their order and their parents are not looked at then
+   * @param edited See ExportInput.edited.
+   * @param collect For callers that sort the znodes themselves. If it is given, order and parents are not checked.
    */
   constructor(tools: TransferTools, edited = false, collect: Collect | null = null) {
     this.#collect = collect;
@@ -95,22 +99,22 @@ export class ExportReader {
     return this.#header;
   }
 
-  /** The path of the last node. */
+  /** The path of the last znode that was read. */
   get last(): string | null {
     return this.#last;
   }
 
-  /** Whether the trailer has come. */
+  /** Whether the trailer has been read. */
   get isWhole(): boolean {
     return this.#ended;
   }
 
-  /** The checksum of what was taken, to be gone on with. */
+  /** The running checksum of the parsed lines. A resumed export continues it. */
   get sum(): Sha256 {
     return this.#sum;
   }
 
-  /** @throws UsageError BadExport */
+  /** @throws UsageError BadExport if a line is invalid. */
   push(chunk: Uint8Array): ExportPart[] {
     const out: ExportPart[] = [];
     let nodes: NodeRecord[] = [];
@@ -135,14 +139,19 @@ export class ExportReader {
     return out;
   }
 
-  /** No more chunks. @returns what came last, where an editor took its line end away @throws UsageError BadExport when it is not whole */
+  /**
+   * Signals the end of the input. Returns the trailer if an editor removed its line break.
+   *
+   * @throws UsageError BadExport if the export is truncated.
+   */
   end(): ExportPart[] {
     if (this.#lines.held > 0 && (this.#ended || isWholeTrailer(decodeUtf8(this.#lines.rest()))))
       return this.push(LINE_END);
     if (this.#ended) return [];
     const at = this.#line + 1;
     if (this.#header === null && this.#lines.held === 0) throw badExport(0, 'empty');
-    // Also of an edited one: a pipe that broke between two lines leaves the same, with nodes missing.
+    // Even an edited export needs a trailer. A pipe that broke between two lines would look the same, but with znodes
+    // missing.
     throw badExport(
       at,
       `truncated: the export ends here without its trailer${this.#edited ? `; where that was taken away on purpose, a last line ${TRAILER_START}} stands for it` : ''}`,
@@ -151,7 +160,8 @@ export class ExportReader {
 
   #take(line: Uint8Array): ExportPart | { readonly kind: 'node'; readonly node: NodeRecord } {
     if (this.#ended) throw badExport(this.#line, 'something stands behind the trailer');
-    // Without the checksum nothing else tells that an editor has saved it in a code page.
+    // An edited file has no valid checksum, so only strict decoding can detect that an editor saved it in a legacy code
+    // page.
     const text = this.#edited ? exactText(line.subarray(0, -1), this.#line) : decodeUtf8(line, 0, line.length - 1);
     this.#damage.observe(line, text, this.#line);
     try {
@@ -188,7 +198,7 @@ export class ExportReader {
     return { kind: 'node', node };
   }
 
-  /** A node comes behind the one before it, and its parent has come. */
+  /** Checks that a znode follows the previous one in traversal order, and that its parent has been read. */
   #checkPlace(path: string): void {
     const last = this.#last;
     if (last === null) {
@@ -196,7 +206,8 @@ export class ExportReader {
     } else {
       if (last === path) throw badExport(this.#line, `${path}: out of order, it is there twice`);
       if (compareRelative(last, path) > 0) throw editedExport(this.#line, `${path}: out of order`);
-      // What came before in this order, and holds the parent, can only be the parent or below it.
+      // In traversal order, the parent has been read exactly if the previous znode is the parent or one of its
+      // descendants.
       if (!isAtOrBelow(last, parentOf(path) ?? '')) throw badExport(this.#line, `${path}: its parent is missing`);
     }
     this.#last = path;
@@ -240,11 +251,13 @@ export class ExportReader {
   }
 }
 
-/** A script that edits an export writes its lines anew: with blanks (Python's json), or with sorted keys (jq -S). */
+/**
+ * Recognizes a trailer that a script has reformatted, for example with spaces (Python's json) or sorted keys (jq -S).
+ */
 const isTrailer = (fields: ReturnType<typeof fieldsOf>): boolean =>
   fields['path'] === undefined && fields['end'] === true;
 
-/** Whether a last line without its line end is the trailer, and not cut off. */
+/** Whether a final line without a line break is a complete trailer, and not a truncated line. */
 function isWholeTrailer(text: string): boolean {
   try {
     return isTrailer(fieldsOf(text));
@@ -257,5 +270,5 @@ function isWholeTrailer(text: string): boolean {
 const LINE_END = Uint8Array.of(0x0a);
 const OPENING_BRACE = 0x7b;
 
-/** Editors leave empty lines at the end, and people between what they add. */
+/** Blank lines are ignored, because editors add them at the end and users add them between entries. */
 const isBlank = (line: Uint8Array): boolean => line.length <= 64 && /^\s*$/.test(decodeUtf8(line));

@@ -1,6 +1,6 @@
 /**
- * An export whose order an edit has upset: a host's name replaced in the names of nodes, a line added at the end. It is
- * held in memory and sorted, as other programs' exports are. Must hold: no node is made up, none is there twice.
+ * Reads an export that is out of order because it was edited, for example by renaming znodes or appending a line. It is
+ * sorted in memory, like exports from other tools. Missing parents and duplicate paths are rejected.
  */
 
 import { UsageError } from '../../model/errors.ts';
@@ -12,16 +12,19 @@ import { asWritten } from './as-written.ts';
 import { badExport, EDITED_REASON, type ExportHeader } from './layout.ts';
 import { ExportReader } from './read.ts';
 
-/** Whether reading ended at the order of a file that is to be taken as it is: no other edit of such a file is refused. */
+/**
+ * Whether reading an edited export failed only because its znodes are out of order. No other edit causes this error for
+ * such a file.
+ */
 export function needsSorting(input: ExportInput, error: unknown): boolean {
   return input.edited === true && error instanceof UsageError && error.reason?.key === EDITED_REASON;
 }
 
 /**
- * Reads all of it, and gives its nodes in the one order.
+ * Reads a whole export and returns its znodes in traversal order.
  *
- * @param onNodes told how many nodes have come; may throw to end it
- * @throws UsageError BadExport, FileFailed
+ * @param onNodes Called with the number of znodes read so far. It may throw to abort.
+ * @throws UsageError BadExport if the file is invalid, or FileFailed if it cannot be read.
  */
 export async function readUnordered(
   input: ExportInput,
@@ -39,6 +42,6 @@ export async function readUnordered(
   const records = await nodes.inOrder();
   const missing = records.find(({ implied }) => implied === true);
   if (missing !== undefined) throw badExport(0, `${missing.path} is missing, and there are nodes below it`);
-  // A file that was gone through to its end has a header.
+  // The file was read to its end without an error, so it has a header.
   return { header: reader.header as ExportHeader, records };
 }

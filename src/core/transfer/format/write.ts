@@ -1,4 +1,4 @@
-/** Records to lines (format/layout.ts). In: header, nodes, trailer. Out: text, each line with its end. */
+/** Formats the header, znodes and trailer of an export. Each returned line includes its line feed. */
 
 import { encodeUtf8, utf8Text } from '../../base/text.ts';
 import { equalIds, formatAcl, OPEN_ACL, equalAcls, parseAcl, type Acl } from '../../model/acl.ts';
@@ -8,18 +8,16 @@ import type { Base64, Sha256 } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import { CHECKSUM_KEY, FORMAT_NAME, TRAILER_START, type ExportHeader, type ExportTrailer } from './layout.ts';
 
-/** Data that begins with a byte below this one is hardly text. */
+/** Data that starts with a lower byte than this is almost certainly binary. */
 const FIRST_PRINTABLE = 0x09;
-/** A short text stays one, whatever its escapes cost. */
+/** Escapes may always add this many bytes, so that a short text is never converted to base64. */
 const ESCAPES_FREE = 64;
 
-/** The first line. */
 export function headerLine({ version, source, server, root, atMs, zxid, options }: ExportHeader): string {
   const fields = { format: FORMAT_NAME, version, source, server, root, atMs, zxid: idText(zxid), options };
   return `${JSON.stringify(fields)}\n`;
 }
 
-/** The line of a node. */
 export function nodeLine(record: NodeRecord, base64: Base64): string {
   const { path, kind, ttlMs, data, acl, aclMasked, stat, changed } = record;
   let line = `{"path":${JSON.stringify(path)}`;
@@ -34,9 +32,9 @@ export function nodeLine(record: NodeRecord, base64: Base64): string {
 }
 
 /**
- * The last line.
+ * Formats the last line, including the checksum.
  *
- * @param sum has taken every line before; takes the trailer's own part, too
+ * @param hash The running hash of all previous lines. This function adds the start of the trailer to it.
  */
 export function trailerLine({ nodes, bytes, changed, left, zxid }: ExportTrailer, sum: Sha256): string {
   const fields = JSON.stringify({ nodes, bytes, changed, left, zxid: idText(zxid) });
@@ -47,13 +45,16 @@ export function trailerLine({ nodes, bytes, changed, left, zxid }: ExportTrailer
 
 const idText = (id: bigint | null): string | null => (id === null ? null : formatId(id));
 
-/** Text where the bytes are exactly the UTF-8 of some text and do not grow by it, else base64. */
+/**
+ * Writes the data as text if it is valid UTF-8 and escaping does not make it longer than base64. Otherwise it uses
+ * base64.
+ */
 function dataField(data: Uint8Array | null, base64: Base64): string {
   if (data === null) return ',"data":null';
   const text = exactText(data);
   if (text !== null) {
     const quoted = JSON.stringify(text);
-    // Only ASCII is escaped, so that the text grows by as many bytes as characters: six for a control character.
+    // Only ASCII characters are escaped, so the added characters equal the added bytes. A control character takes six.
     const grownBytes = quoted.length - 2 - text.length;
     if (grownBytes <= data.length / 3 + ESCAPES_FREE) return `,"text":${quoted}`;
   }
@@ -66,7 +67,7 @@ function exactText(data: Uint8Array): string | null {
   return utf8Text(data);
 }
 
-/** zkCli's form where it says everything, else an object. */
+/** Uses zkCli's `scheme:id:perms` form if that is lossless, and an object otherwise. */
 function aclEntry(acl: Acl): string | { perms: number; scheme: string; id: string } {
   const text = formatAcl(acl);
   const back = parseAcl(text);
@@ -74,7 +75,7 @@ function aclEntry(acl: Acl): string | { perms: number; scheme: string; id: strin
   return exact ? text : { perms: acl.perms, scheme: acl.id.scheme, id: acl.id.id };
 }
 
-/** Ids as hex text and times as numbers, in the order of the Stat record. */
+/** Writes the fields in the order of the Stat record, with ids as hex strings and times as numbers. */
 function statField(stat: Stat): string {
   const { czxid, mzxid, ctime, mtime, version, cversion, aversion, ephemeralOwner, numChildren, pzxid } = stat;
   return (
@@ -83,7 +84,7 @@ function statField(stat: Stat): string {
   );
 }
 
-/** A clock that is far out gives a time that JSON's numbers cannot hold. */
+/** A badly wrong clock can produce a time outside the safe integer range, which is then written as a string. */
 function timeText(time: bigint): string {
   const ms = Number(time);
   return Number.isSafeInteger(ms) ? `${ms}` : `"${time}"`;

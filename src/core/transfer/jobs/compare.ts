@@ -1,4 +1,4 @@
-/** Two subtrees, or a subtree and a file, node by node. Nothing is written. */
+/** Compares two subtrees znode by znode. Each may be live or in a file. Nothing is written. */
 
 import { UsageError } from '../../model/errors.ts';
 import type { JobItem, Side, Work } from '../api.ts';
@@ -40,13 +40,13 @@ export async function runCompare(run: JobRun, { a, b }: Extract<Work, { kind: 'c
   }
 }
 
-/** Of two files only the name tells which is meant. */
+/** When two files are compared, an error message needs the file name to be unambiguous. */
 function naming(side: Side, error: unknown): unknown {
   if (side.kind !== 'file' || !(error instanceof UsageError) || error.code !== 'BadExport') return error;
   return new UsageError(error.code, `${side.input.name}: ${error.message}`, error.reason);
 }
 
-/** Tells the difference of one pair after the other, in the one order. */
+/** Compares pairs of znodes, which must be passed in traversal order. */
 export class Comparer {
   readonly #kinds: boolean;
   readonly #acls: boolean;
@@ -54,9 +54,9 @@ export class Comparer {
   #skipBelow: string | null = null;
 
   /**
-   * @param kinds whether both sides know kinds
-   * @param acls whether ACLs are compared
-   * @param strict whether null data differs from empty data on a folder, too
+   * @param kinds Whether both sides know their znode kinds.
+   * @param acls Whether ACLs are compared.
+   * @param strict Whether null and empty data count as different even on a znode with children.
    */
   constructor(kinds: boolean, acls: boolean, strict = true) {
     this.#kinds = kinds;
@@ -64,7 +64,7 @@ export class Comparer {
     this.#strict = strict;
   }
 
-  /** @returns null below a node that one side left out: nothing can be said there */
+  /** @returns Null for a descendant of a znode that either side skipped, because it cannot be compared. */
   item({ path, a, b }: Pair): JobItem | null {
     if (this.#skipBelow !== null && isAtOrBelow(path, this.#skipBelow)) return null;
     this.#skipBelow = null;

@@ -1,4 +1,7 @@
-/** A subtree deleted, and the ACLs of a subtree set: children before parents, streaming. */
+/**
+ * Implements the jobs that delete a subtree or set its ACLs. Both stream the subtree and process children before their
+ * parents.
+ */
 
 import { findExclusions } from '../../model/path-exclusions.ts';
 import type { LiveSide, Work } from '../api.ts';
@@ -40,7 +43,7 @@ async function below(
 ): Promise<void> {
   refuseSystem(await run.prepare(at), at.path);
   const { data, acl } = strategy;
-  // An interrupted deletion may have come to its end.
+  // A resumed job does not require the root to exist, because the interrupted run may already have deleted it.
   const { source, nodesTotal } = await openSide(run, at, {
     data,
     acl,

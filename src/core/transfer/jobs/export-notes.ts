@@ -1,4 +1,4 @@
-/** What an export tells of nodes that were not read. */
+/** Reports the znodes that an export skipped. */
 
 import type { JobRun } from '../run.ts';
 import type { LeftNode } from '../source.ts';

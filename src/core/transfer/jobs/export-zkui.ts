@@ -1,6 +1,6 @@
 /**
- * A live subtree to a file in zkui's format. What that cannot hold is left out, node by node, and told of. A run that
- * was interrupted begins anew.
+ * Exports a live subtree in zkui's format. Znodes that the format cannot represent are skipped and reported. An
+ * interrupted run starts over.
  */
 
 import { encodeUtf8 } from '../../base/text.ts';
@@ -31,7 +31,7 @@ export async function runZkuiExport(
       within: leadsTo(only),
     });
     run.begin('running', only === null ? nodesTotal : null);
-    // No time in it: who keeps such files in git sees what has changed in the nodes alone.
+    // The header has no timestamp, so that a git diff of the file shows only changed znodes.
     await write(`# ${from.path} of ${from.source.name.replaceAll('\n', ' ')}, as path=name=value\n`);
     let last: NodeRecord | null = null;
     for await (const batch of source.read(null)) {
@@ -61,7 +61,9 @@ async function finish({ meter }: JobRun, to: ExportOutput): Promise<void> {
   meter.nodesTotal = meter.nodes;
 }
 
-/** @param isParent others below it have lines: then it needs one for its value alone */
+/**
+ * @param isParent Whether the znode has descendants in the file. If so, it needs its own line only when it has a value.
+ */
 function lineOf(run: JobRun, from: LiveSide, { path, data, kind, changed }: NodeRecord, isParent: boolean): string {
   const absolute = absolutePath(from.path, path);
   const dataLength = data?.length ?? 0;

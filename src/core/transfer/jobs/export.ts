@@ -1,4 +1,7 @@
-/** A live subtree to a file. Must hold: a file that has its name is whole; one that was interrupted is gone on with. */
+/**
+ * Exports a live subtree to a file. The file gets its final name only when it is complete, and an interrupted export
+ * can be resumed.
+ */
 
 import { encodeUtf8 } from '../../base/text.ts';
 import { UsageError } from '../../model/errors.ts';
@@ -15,7 +18,10 @@ import type { JobRun } from '../run.ts';
 import { isLeft, type RecordSource, type SourceEntry } from '../source.ts';
 import { noteLeft } from './export-notes.ts';
 
-/** What is lost by a crash: so many nodes, or so much time, ms. */
+/**
+ * A checkpoint is written when both minimums are reached, or after the maximum interval. That limits the work that a
+ * crash loses.
+ */
 const MARK_NODES = 1_000;
 const MARK_MS = 500;
 const MARK_MS_MAX = 5_000;
@@ -63,7 +69,10 @@ interface Begun {
   readonly sum: Sha256;
 }
 
-/** Takes up what an earlier run left, up to its last checkpoint. @returns null where there is nothing of use */
+/**
+ * Continues the output of an earlier run from its last checkpoint. Returns null if there is no usable output, in which
+ * case the export starts over.
+ */
 async function goOn(run: JobRun, to: ExportOutput, checkpoint: Checkpoint | null): Promise<Begun | null> {
   const bytes = checkpoint?.fileBytes ?? 0;
   const reader = bytes === 0 ? null : await readKept(run, to, bytes);
@@ -100,7 +109,7 @@ class ExportWriter {
   readonly #run: JobRun;
   readonly #to: ExportOutput;
   readonly #sum: Sha256;
-  /** Before compression. */
+  /** The number of bytes written, before compression. */
   #bytes: number;
   #unmarked = 0;
   #markedAtMs: number;
@@ -134,7 +143,7 @@ class ExportWriter {
 
   async nodes(root: string, batches: AsyncIterable<readonly SourceEntry[]>): Promise<void> {
     for await (const batch of batches) {
-      // With a rate, nodes go one by one; without, a whole batch is one write.
+      // With a rate limit, each znode is written separately. Otherwise lines are combined into larger writes.
       let text = '';
       for (const entry of batch) {
         if (!this.#run.stepAtOnce()) await this.#run.step();
@@ -182,7 +191,7 @@ class ExportWriter {
     this.#unmarked += batch.length;
     const sinceMs = this.#run.deps.clock.monotonicMs() - this.#markedAtMs;
     const due = (this.#unmarked >= MARK_NODES && sinceMs >= MARK_MS) || sinceMs >= MARK_MS_MAX;
-    // The file's last node is what a resumption goes by.
+    // Resuming compares the checkpoint with the last znode in the file, so a checkpoint cannot be at a skipped znode.
     if (!due || last === undefined || isLeft(last) || !this.#run.log.keeps) return;
     this.#unmarked = 0;
     this.#markedAtMs = this.#run.deps.clock.monotonicMs();
@@ -191,7 +200,7 @@ class ExportWriter {
   }
 }
 
-/** Counts a node. What is of interest, or all in a dry run, is told of. */
+/** Counts a znode. It also emits a result if the znode is notable or if this is a dry run. */
 function note(run: JobRun, entry: SourceEntry): void {
   if (isLeft(entry)) return noteLeft(run, entry);
   const { path, kind } = entry;

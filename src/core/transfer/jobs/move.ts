@@ -1,6 +1,6 @@
 /**
- * A subtree moved: copied, then compared with the copy to its end, then removed node by node where it still is what
- * was copied. Must hold: nothing is removed before all of it was seen at the target.
+ * Moves a subtree in three phases: copy it, verify the whole copy, and then delete each source znode that still equals
+ * its copy. Nothing is deleted until the whole copy has been verified.
  */
 
 import { UsageError } from '../../model/errors.ts';
@@ -67,7 +67,7 @@ async function pairsOf(
   after: string | null,
 ): Promise<AsyncIterable<readonly Pair[]>> {
   const { acl } = run.options;
-  // What is removed is kept with its ACL, whether that was to be copied or not: nothing comes back without.
+  // Undo needs the ACL of each deleted znode, so read ACLs even if they are not copied.
   const { source } = await openSide(run, from, {
     data: true,
     acl: acl || run.deps.before !== null,
@@ -77,7 +77,7 @@ async function pairsOf(
   return new Lookup(run.endpoint(to), to.path, { acl, data: true }).pairs(adaptTo(run, to, source.read(after)));
 }
 
-/** @throws UsageError MoveIncomplete when something that could be copied is not at the target as it is at the source */
+/** @throws UsageError MoveIncomplete if a znode that could be copied is missing or different at the target. */
 async function verify(run: JobRun, from: LiveSide, to: LiveSide): Promise<void> {
   const { acl } = run.options;
   const comparer = new Comparer(false, acl, false);
@@ -104,7 +104,10 @@ function incomplete({ nodes, first }: Missing, root: string, verb: 'was' | 'woul
   return new UsageError('MoveIncomplete', message, { key, params: { nodes, path: absolutePath(root, first ?? '') } });
 }
 
-/** Going on with it begins with the copy: what came to the source meanwhile is not there by looking once more. */
+/**
+ * Makes a resumed job start with the copy phase. Verifying again would not copy znodes that were added to the source in
+ * the meantime.
+ */
 function copyAgain(run: JobRun): void {
   const { nodes, nodesTotal } = run.meter;
   run.begin('running', null);
@@ -113,8 +116,8 @@ function copyAgain(run: JobRun): void {
 }
 
 /**
- * Nodes that a copy leaves out stay at the source: they do not have to arrive. One whose ACL came masked has not
- * arrived: with the source its ACL would be lost.
+ * Znodes that a copy always skips count as copied, because they stay at the source. A znode with a masked ACL does not,
+ * because deleting the source would lose that ACL.
  */
 function arrived(comparer: Comparer, pair: Pair, acl: boolean): boolean {
   if (pair.a === null || isLeft(pair.a) || pair.a.kind === 'ephemeral') return true;
@@ -122,12 +125,12 @@ function arrived(comparer: Comparer, pair: Pair, acl: boolean): boolean {
   return comparer.item(pair)?.action === 'same';
 }
 
-/** The source is what is written to now. */
+/** Swaps the sides of each pair, because the removal phase writes to the source. */
 async function* swapped(batches: AsyncIterable<readonly Pair[]>): AsyncGenerator<readonly Pair[]> {
   for await (const batch of batches) yield batch.map(({ path, a, b }) => ({ path, a: b, b: a }));
 }
 
-/** A node of the source goes when its copy is the same now; else it came, or changed, since. */
+/** Deletes a source znode only if it equals its copy. Otherwise it was created or changed after the copy. */
 function removal(run: JobRun): Strategy {
   const remove = deleteStrategy(false, true);
   const comparer = new Comparer(false, run.options.acl, false);

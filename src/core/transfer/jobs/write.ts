@@ -1,4 +1,4 @@
-/** A target made like a source: import, copy, restore, and "apply these". */
+/** Makes a target subtree match a source. Import, copy, restore and applying selected differences all use this job. */
 
 import { isThere } from '../../client/presence.ts';
 import { isMasked } from '../../model/acl.ts';
@@ -32,10 +32,14 @@ export async function runWrite(
   if (work.from.kind === 'live') run.zxidAfter = await run.endpoint(work.from).syncedZxid(work.from.path);
 }
 
-/** Nothing is taken away by those who asked that what is there stays. */
+/** The policies `skip` and `stop` promise to leave existing znodes alone, so they never delete anything. */
 const removes = (policy: Policy): boolean => policy === 'overwrite' || policy === 'unchanged';
 
-/** @throws UsageError SystemPath, IntoItself, NoNode (the target's parent); as Endpoint.prepare */
+/**
+ * Checks that the job may write to the target. Also throws the errors of `TransferEndpoint.prepare`.
+ *
+ * @throws UsageError SystemPath, IntoItself, or NoNode if the target's parent is missing.
+ */
 export async function refuseTarget(
   run: JobRun,
   from: Side,
@@ -49,7 +53,7 @@ export async function refuseTarget(
   if (from.kind === 'live' && from.source.asOfMs === undefined) await refuseOverlap(run, from, to, removesNodes, only);
 }
 
-/** @throws UsageError IntoItself */
+/** @throws UsageError IntoItself if the source and the target overlap in the same ensemble. */
 async function refuseOverlap(
   run: JobRun,
   from: LiveSide,
@@ -62,7 +66,7 @@ async function refuseOverlap(
     { endpoint: run.endpoint(to), side: to },
   ] as const;
   const target = { client: await run.prepare(to), path: to.path };
-  // Before anything else is done with the source: how its session begins tells whether it is the target's ensemble.
+  // This must be the first use of the source, because the check observes the creation of the source's session.
   const same = await isSameEnsemble(...ends);
   const source = { client: await run.prepare(from), path: from.path };
   const inOneNetwork = ends[0].endpoint.source.network === ends[1].endpoint.source.network;
@@ -77,11 +81,13 @@ async function refuseOverlap(
   }
 }
 
-/** What is copied as a whole: chosen subtrees may go to a place beside them that is below the same root. */
+/**
+ * Returns the roots of the selected subtrees. Overlap is checked for each one, so a selection may be copied to another
+ * path under the same root.
+ */
 const topsOf = (only: readonly Choice[] | null): readonly string[] =>
   only?.filter(({ ifMissing }) => ifMissing !== true).map(({ path }) => path) ?? [''];
 
-/** The target's parent must be there. */
 async function refuseOrphan(run: JobRun, to: LiveSide): Promise<void> {
   const parent = parentPath(to.path);
   if (parent === null) return;
@@ -105,7 +111,7 @@ export interface WriteOptions {
   readonly from: Checkpoint | null;
 }
 
-/** @returns as drive */
+/** @returns The znodes that would not reach the target, as found by a dry run. */
 export async function writeAll(run: JobRun, { source }: OpenSide, options: WriteOptions): Promise<Missing> {
   const { to, policy, removeExtra, only, from } = options;
   const acl = run.options.acl && source.acls;
@@ -117,7 +123,7 @@ export async function writeAll(run: JobRun, { source }: OpenSide, options: Write
   return drive(run, pairs, { target: to, strategy: writeStrategy(rules), acls: acl, from });
 }
 
-/** The entries as a prepared target would store them. */
+/** Converts entries to the form in which the target would store them. The target's endpoint must be prepared. */
 export function adaptTo(
   run: JobRun,
   target: Side,
@@ -127,14 +133,14 @@ export function adaptTo(
   return storesNull ? batches : replaceNullData(batches);
 }
 
-/** The whole target is read, too: what only it has is to go. */
+/** Walks the whole target too, to find the znodes that exist only there and must be deleted. */
 function wholePairs(
   run: JobRun,
   entries: AsyncIterable<readonly SourceEntry[]>,
   { to, only, from }: WriteOptions,
   acl: boolean,
 ): AsyncIterable<readonly Pair[]> {
-  // What is removed is kept with its ACL: nothing comes back without.
+  // Undo needs the ACL of each deleted znode, so read ACLs even if they are not copied.
   const options = {
     acl: acl || run.deps.before !== null,
     data: true,
@@ -147,7 +153,7 @@ function wholePairs(
   return mergePairs(entries, onlyChosen(present(walk.read(from?.at ?? null)), only));
 }
 
-/** What the target does not have, be it its root, is to be created there. */
+/** Drops target entries that do not exist, including a missing root, so that the job creates them. */
 async function* present(batches: AsyncIterable<readonly SourceEntry[]>): AsyncGenerator<readonly SourceEntry[]> {
   for await (const batch of batches) {
     const entries = batch.filter((entry) => !isLeft(entry) || entry.left !== 'vanished');

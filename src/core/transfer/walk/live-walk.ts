@@ -1,6 +1,6 @@
 /**
- * A subtree of an ensemble as a stream in the one order, read far ahead within bounds. Must hold: what is in memory is
- * bounded by the look-ahead and, for each node with children that is open, its list of names as the server sent it.
+ * Streams a live subtree in traversal order, with bounded read-ahead. Memory use is limited to the read-ahead window,
+ * plus the raw child list of each znode that is being traversed.
  */
 
 import { joinPath } from '../../model/zpath.ts';
@@ -15,26 +15,34 @@ import { findResumeIndex, Marker, Slot, SlotList } from './slots.ts';
 export interface WalkOptions extends RecordOptions {
   readonly ephemerals: boolean;
   readonly acl: boolean;
-  /** False, for all nodes or for one: only what Stat and ACL say is read, and the record's data is null. */
+  /**
+   * Whether to read data, either for all znodes or decided per znode. If not, only the Stat and ACL are read, and the
+   * record's data is null.
+   */
   readonly data: boolean | ((path: string, head: Head) => boolean);
-  /** Whether a node, or anything below it, is of interest; null: all are. The rest is not even looked at. */
+  /**
+   * Whether a znode or any of its descendants is needed. Other znodes are not read at all. Null means that all are
+   * needed.
+   */
   readonly within: ((relative: string) => boolean) | null;
 }
 
-/** Nodes that are read ahead. */
 const AHEAD_NODES = 1_024;
-/** Data and names that are read ahead, bytes each. The node whose turn it is may be larger. */
+/** The read-ahead limits for data and for child lists. The znode at the front of the stream may exceed them. */
 const AHEAD_DATA_BYTES = 8 * 1024 * 1024;
 const AHEAD_NAMES_BYTES = 8 * 1024 * 1024;
-/** What a name takes, before it is known. */
+/** The assumed size of a child's name before the list has been read. */
 const NAME_BYTES_GUESS = 40;
-/** Above this many times a bound, what lies farthest is given up, and read again later. */
+/** When the read-ahead exceeds its limit by this factor, the furthest znodes are evicted and read again later. */
 const OVER = 2;
 const BATCH_NODES = 256;
 const BATCH_BYTES = 1024 * 1024;
 const RETRIES_MAX = 2;
 const FEW_ASKED = 16;
-/** Up to this many children are listed together with others'; longer lists come as they are, and stay so. */
+/**
+ * Child lists up to this length are batched in a multiRead. Longer lists are requested separately and kept in their
+ * wire format.
+ */
 const FEW_NAMES = 200;
 
 interface Asked {
@@ -54,14 +62,18 @@ export class LiveWalk implements RecordSource {
   #chroot = '';
   #after: string | null = null;
   #dataBytes = 0;
-  /** Requests under way. */
+  /** The number of requests in flight. */
   #asked = 0;
   #failure: { readonly error: unknown } | null = null;
   #planDue = false;
   #over = false;
   #wake: (() => void) | null = null;
 
-  /** @param root absolute, without the chroot. The endpoint must be prepared. */
+  /**
+   * The endpoint must be prepared.
+   *
+   * @param root The absolute path, without the chroot.
+   */
   constructor(endpoint: Endpoint, root: string, options: WalkOptions) {
     this.#endpoint = endpoint;
     this.#root = root;
@@ -94,7 +106,7 @@ export class LiveWalk implements RecordSource {
     }
   }
 
-  /** Records from the front, as far as they are whole. */
+  /** Removes and returns the completely read znodes at the front of the list. */
   #take(): SourceEntry[] {
     const out: SourceEntry[] = [];
     let bytes = 0;
@@ -124,19 +136,19 @@ export class LiveWalk implements RecordSource {
   #planSoon(): void {
     if (this.#planDue) return;
     this.#planDue = true;
-    // Replies come many at a time: they are looked at together.
+    // Replies arrive in bursts, so one microtask handles them all together.
     void Promise.resolve().then(() => {
       this.#planDue = false;
       this.#plan();
       const { first } = this.#list;
-      // The reader is not woken for nothing: it would go through all that is in hand once more.
+      // Wake the consumer only if it can make progress, because it would scan the whole list again.
       if (this.#failure === null && first?.isSlot === true && !first.isWhole) return;
       this.#wake?.();
       this.#wake = null;
     });
   }
 
-  /** Goes through what is in hand from the front, and asks for what is missing, as far as the bounds allow. */
+  /** Scans the list from the front and requests what is missing, within the read-ahead limits. */
   #plan(): void {
     if (this.#over || this.#failure !== null) return;
     let nodes = 0;
@@ -160,14 +172,19 @@ export class LiveWalk implements RecordSource {
         this.#askNames(entry, numChildren);
       nameBytes += guess;
     }
-    // A fuller batch is worth waiting for as long as other answers are on their way.
+    // While many requests are in flight, wait for the batch to fill up instead of sending it.
     if (this.#asked < FEW_ASKED) this.#batch.flush();
     this.#evict();
-    // Others who use the session may have taken all the room: then no answer of ours will come to go on with.
+    // Other users of the session may have filled the request window. No reply will then trigger this walk, so wait for
+    // room explicitly.
     if (this.#asked === 0 && !this.#endpoint.pace.hasRoom) void this.#endpoint.pace.room().then(() => this.#planSoon());
   }
 
-  /** Makes slots of a listed node's next children. @returns how many */
+  /**
+   * Creates slots for the next children of a listed znode.
+   *
+   * @returns The number of slots created.
+   */
   #fill(marker: Marker, most: number): number {
     let made = 0;
     const { names, slot } = marker;
@@ -278,7 +295,8 @@ export class LiveWalk implements RecordSource {
     slot.head = { ...head, stat: result.stat };
     slot.data = result.data;
     slot.dataPart = 'have';
-    // Another node in its place, or another ACL: both parts must be of one moment.
+    // The znode was recreated or its ACL changed between the two replies. Read it again, so that data and ACL are
+    // consistent.
     if (!same && slot.retries < RETRIES_MAX) this.#again(slot);
     this.#planSoon();
   }
@@ -316,7 +334,7 @@ export class LiveWalk implements RecordSource {
     this.#planSoon();
   }
 
-  /** Nothing below a node comes without it. */
+  /** Drops the descendants of a skipped znode, because no znode may appear without its parent. */
   #dropBelow(slot: Slot): void {
     const { marker } = slot;
     if (marker === null) return;
@@ -334,19 +352,22 @@ export class LiveWalk implements RecordSource {
     this.#list.remove(slot);
   }
 
-  /** Descending pushes siblings out of the look-ahead: those that lie farthest are given up, and read again later. */
+  /**
+   * Descending into a subtree pushes later siblings out of the read-ahead window. Evicts the furthest znodes, which are
+   * read again later.
+   */
   #evict(): void {
     const list = this.#list;
     while (list.count > AHEAD_NODES * OVER || (this.#dataBytes > AHEAD_DATA_BYTES * OVER && list.count > 1)) {
       let marker = list.last;
       if (marker === null || marker.isSlot) return;
-      // The last child of all belongs to the innermost of the listed nodes at the end.
+      // The list ends with the markers of nested parents. The last slot belongs to the innermost of them.
       while (marker.prev !== null && !marker.prev.isSlot && marker.prev.prev !== marker.prev.slot) marker = marker.prev;
       const last = marker.prev;
       if (last === null || last === list.first || (last.isSlot && last.from !== marker)) return;
       if (last.isSlot) {
         this.#drop(last);
-        // Behind it may lie names that are of no interest, and have no slot.
+        // Rewind to the slot's own index, because filtered names without slots may follow it.
         marker.nextIndex = last.index;
       } else {
         last.slot.namesPart = 'none';

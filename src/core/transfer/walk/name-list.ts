@@ -1,22 +1,21 @@
 /**
- * The names of a node's children, kept as the server sent them and read when their turn comes: a node may have a
- * million. Must hold: in the order of ../order.ts.
+ * Stores the names of a znode's children in traversal order. A znode may have a million children, so long lists stay in
+ * their wire format and each name is decoded on demand.
  */
 
 import { decodeUtf8 } from '../../base/text.ts';
 
-/** Names in order. */
 export interface Names {
   readonly count: number;
-  /** The name at an index from 0 to count - 1. */
+  /** Returns the name at an index from 0 to `count - 1`. */
   at(index: number): string;
-  /** The index of the first name that does not come before this one; count when all do. */
+  /** Returns the index of the first name that is not less than `name`, or `count` if there is none. */
   firstFrom(name: string): number;
 }
 
-/** A few names, as they are. @param names in any order */
+/** Sorts a short list of names that are already decoded. */
 export function shortNames(names: readonly string[]): Names {
-  // Names hold no surrogates, so that the order of code units is that of bytes.
+  // Names contain no surrogates, so sorting by code units equals sorting by UTF-8 bytes.
   const sorted = [...names].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   return {
     count: sorted.length,
@@ -30,10 +29,10 @@ export function shortNames(names: readonly string[]): Names {
 
 export class NameList implements Names {
   readonly #bytes: Uint8Array;
-  /** Where each name begins, in order. Its length stands in the four bytes before. */
+  /** The offset of each name, in sorted order. The four bytes before a name hold its length. */
   readonly #starts: Uint32Array;
 
-  /** @param bytes the jute vector: a count, then length and UTF-8 of each */
+  /** @param bytes A jute vector: a count, followed by the length and UTF-8 bytes of each name. */
   constructor(bytes: Uint8Array, count: number) {
     this.#bytes = bytes;
     const starts = new Uint32Array(count);
@@ -49,13 +48,11 @@ export class NameList implements Names {
     return this.#starts.length;
   }
 
-  /** The name at an index from 0 to count - 1. */
   at(index: number): string {
     const start = this.#starts[index] as number;
     return decodeUtf8(this.#bytes, start, start + lengthAt(this.#bytes, start - 4));
   }
 
-  /** The index of the first name that does not come before this one; count when all do. */
   firstFrom(name: string): number {
     let low = 0;
     let high = this.count;

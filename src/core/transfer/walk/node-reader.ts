@@ -1,6 +1,7 @@
 /**
- * Reads nodes of an ensemble, one part at a time: first what Stat and ACL say, then, when its length is known, the
- * data, many small ones in one multiRead. An answer that a node cannot be read is a result here, not a failure.
+ * Reads znodes in two steps: first the Stat and ACL, and then the data, once its length is known. Small values are
+ * batched in a multiRead. A server error for a znode is returned as a result, while all other errors of
+ * `TransferEndpoint.read` are thrown.
  */
 
 import { findStat } from '../../client/presence.ts';
@@ -13,7 +14,7 @@ import { isWeather, type Endpoint } from '../endpoint.ts';
 import type { LeftHead } from '../source.ts';
 import { NameList, shortNames, type Names } from './name-list.ts';
 
-/** A node that cannot be read. */
+/** A znode that was deleted or cannot be read. */
 export interface Absent {
   readonly absent: 'vanished' | 'unreadable';
   readonly message: string | null;
@@ -22,7 +23,7 @@ export interface Absent {
 export interface Head {
   readonly absent: null;
   readonly stat: Stat;
-  /** Null where ACLs are not asked for. */
+  /** Null if the reader does not read ACLs. */
   readonly acl: readonly Acl[] | null;
   readonly masked: boolean;
 }
@@ -36,22 +37,22 @@ export interface Data {
 export interface Listing {
   readonly absent: null;
   readonly names: Names;
-  /** Memory that they take, bytes. */
+  /** The memory that the names occupy. */
   readonly bytes: number;
 }
 
-/** One part of a node, for `readMany`. */
+/** Requests either the data or the child names of one znode from `readMany`. */
 export interface Want {
   readonly path: string;
   readonly part: 'data' | 'names';
 }
 
-/** Parts in one multiRead at most, and the data that is expected back: a reply is read in one piece at both ends. */
+/** The limits of one multiRead. The reply is limited because both server and client hold it in memory as a whole. */
 const BATCH_PARTS_MAX = 64;
 const BATCH_BYTES_MAX = 256 * 1024;
-/** What a part of a multiRead takes besides its path, at most. */
+/** The maximum size of one multiRead operation, excluding its path. */
 const PART_BYTES = 24;
-/** What a name takes in memory besides its characters. */
+/** The memory overhead of a string, excluding its characters. */
 const NAME_BYTES = 24;
 const GETDATA = 4;
 const GETCHILDREN = 8;
@@ -61,13 +62,13 @@ export class NodeReader {
   readonly #acls: boolean;
   #batchesFail = false;
 
-  /** @param acls whether ACLs are read */
+  /** @param acls Whether ACLs are read. */
   constructor(endpoint: Endpoint, acls: boolean) {
     this.#endpoint = endpoint;
     this.#acls = acls;
   }
 
-  /** Stat and ACL. @throws as Endpoint.read, but for answers */
+  /** Reads a znode's Stat and, if enabled, its ACL. */
   async head(path: string): Promise<Head | Absent> {
     try {
       if (this.#acls) {
@@ -81,7 +82,7 @@ export class NodeReader {
     }
   }
 
-  /** The names of its children. @throws as Endpoint.read, but for answers */
+  /** Reads the names of a znode's children. */
   async names(path: string): Promise<Listing | Absent> {
     try {
       const { names, count } = await this.#endpoint.read('bulk', (client) => client.getChildrenRaw(path));
@@ -91,7 +92,7 @@ export class NodeReader {
     }
   }
 
-  /** Data and the Stat that goes with it. @throws as Endpoint.read, but for answers */
+  /** Reads a znode's data together with the matching Stat. */
   async data(path: string): Promise<Data | Absent> {
     try {
       const { data, stat } = await this.#endpoint.read('bulk', (client) => client.getData(path));
@@ -101,12 +102,12 @@ export class NodeReader {
     }
   }
 
-  /** Whether several nodes may be asked for at once. */
+  /** Whether several znodes can be read in one multiRead. */
   get batches(): boolean {
     return this.#endpoint.multiRead && !this.#batchesFail;
   }
 
-  /** Data or children's names of several nodes, in their order. @throws as Endpoint.read, but for answers */
+  /** Reads the data or child names of several znodes. The results are in request order. */
   async readMany(wants: readonly Want[]): Promise<readonly (Data | Listing | Absent)[]> {
     if (!this.batches || wants.length === 1) return this.#readEach(wants);
     const ops = wants.map(({ path, part }): MultiReadOp => ({
@@ -118,7 +119,8 @@ export class NodeReader {
       const { results } = await this.#endpoint.read('bulk', ask);
       return wants.map(({ path }, i) => partOf(results[i], path));
     } catch (error) {
-      // Something on the way does not carry replies of this length, or the server does not know the operation.
+      // Fall back to single reads. Something on the network path rejects replies of this size, or the server does not
+      // support multiRead.
       if (!isWeather(error) && !(error instanceof KeeperError)) throw error;
       this.#batchesFail = true;
       return this.#readEach(wants);
@@ -140,12 +142,12 @@ function partOf(result: MultiResult | undefined, path: string): Data | Listing |
   return err === ErrorCode.NoNode ? VANISHED : { absent: 'unreadable', message: `${errorText(err)}: ${path}` };
 }
 
-/** What a node that is left out is known by all the same. */
+/** Returns the `head` field for a skipped znode, or an empty object if no metadata was read. */
 export function leftHead(head: Head | null): { readonly head?: LeftHead } {
   return head === null ? {} : { head: { stat: head.stat, acl: head.acl, aclMasked: head.masked } };
 }
 
-/** Gathers parts of nodes for `readMany` within the limits of one request. */
+/** Groups reads for `readMany` into batches that fit in one request. */
 export class ReadBatch<T> {
   readonly #pathOf: (item: T) => string;
   readonly #requestBytesMax: number;
@@ -155,7 +157,7 @@ export class ReadBatch<T> {
   #replyBytes = 0;
   #requestBytes = 0;
 
-  /** @param endpoint where the batches go */
+  /** @param endpoint Determines the size limits of a batch. */
   constructor(endpoint: Endpoint, pathOf: (item: T) => string, send: (items: readonly T[]) => void) {
     this.#pathOf = pathOf;
     this.#requestBytesMax = endpoint.requestBytesMax / 2;
@@ -163,7 +165,7 @@ export class ReadBatch<T> {
     this.#send = send;
   }
 
-  /** @param replyBytes what the reply takes, about */
+  /** @param replyBytes The estimated size of the item's reply. */
   add(item: T, replyBytes: number): void {
     const requestBytes = this.#pathOf(item).length * 3 + PART_BYTES;
     const full =
@@ -175,7 +177,7 @@ export class ReadBatch<T> {
     if (this.#items.length >= this.#partsMax) this.flush();
   }
 
-  /** Sends what was gathered. */
+  /** Sends the current batch, if it is not empty. */
   flush(): void {
     if (this.#items.length === 0) return;
     const items = this.#items;
@@ -188,7 +190,7 @@ export class ReadBatch<T> {
 
 const VANISHED: Absent = { absent: 'vanished', message: null };
 
-/** What an answer of the server means for the reading of a node. @throws the error when it is no answer */
+/** Converts a server error to a result. Any other error is rethrown. */
 function absentBy(error: unknown): Absent {
   if (!(error instanceof KeeperError)) throw error;
   return error.number === ErrorCode.NoNode ? VANISHED : { absent: 'unreadable', message: error.message };

@@ -1,9 +1,9 @@
-/** Two sides brought together, node by node, in the one order. */
+/** Merges two znode streams into pairs with equal paths, in traversal order. */
 
 import { compareRelative } from '../order.ts';
 import { isLeft, type SourceEntry } from '../source.ts';
 
-/** One node on both sides; null where a side does not have it. */
+/** The entries for one path on both sides. A side that lacks the znode is null. */
 export interface Pair {
   readonly path: string;
   readonly a: SourceEntry | null;
@@ -12,7 +12,7 @@ export interface Pair {
 
 export type Entries = AsyncIterable<readonly SourceEntry[]>;
 
-/** Hands out the entries of a stream one at a time; waits only between batches. */
+/** Iterates over a stream one entry at a time. It is synchronous within a batch. */
 class Cursor {
   readonly #batches: AsyncIterator<readonly SourceEntry[]>;
   #batch: readonly SourceEntry[] = [];
@@ -22,7 +22,7 @@ class Cursor {
     this.#batches = entries[Symbol.asyncIterator]();
   }
 
-  /** The next entry, if it is here already. */
+  /** The current entry, or null if the current batch is exhausted. */
   get here(): SourceEntry | null {
     return this.#batch[this.#index] ?? null;
   }
@@ -31,7 +31,7 @@ class Cursor {
     this.#index++;
   }
 
-  /** @returns false at the end */
+  /** Loads the next batch if necessary. Returns false at the end of the stream. */
   async more(): Promise<boolean> {
     while (this.#index >= this.#batch.length) {
       const next = await this.#batches.next();
@@ -47,13 +47,13 @@ class Cursor {
   }
 }
 
-/** Merges two whole streams. Both are ended when it is. */
+/** Merges two complete streams. Closing the result closes both of them. */
 export async function* mergePairs(entriesA: Entries, entriesB: Entries): AsyncGenerator<readonly Pair[]> {
   const a = new Cursor(entriesA);
   const b = new Cursor(entriesB);
   try {
     for (;;) {
-      // Both sides are waited for at once: each reads ahead meanwhile.
+      // Await both sides concurrently, so that each can read ahead in the meantime.
       const [moreA, moreB] = await Promise.all([a.more(), b.more()]);
       if (!moreA && !moreB) return;
       const batch: Pair[] = [];
@@ -80,7 +80,7 @@ function takeNext(a: Cursor, b: Cursor): Pair {
   };
 }
 
-/** A side that stays empty: every node of the other is alone. */
+/** Pairs each entry with null, as if the other side were empty. */
 export async function* alone(entries: Entries, side: 'a' | 'b'): AsyncGenerator<readonly Pair[]> {
   for await (const batch of entries) {
     yield batch.map((entry) =>
@@ -89,7 +89,7 @@ export async function* alone(entries: Entries, side: 'a' | 'b'): AsyncGenerator<
   }
 }
 
-/** The data that an entry holds in memory, bytes. */
+/** Returns the size of the data that an entry holds in memory. */
 export function heldBytes(entry: SourceEntry | null): number {
   return entry === null || isLeft(entry) ? 0 : (entry.data?.length ?? 0);
 }

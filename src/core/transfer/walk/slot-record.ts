@@ -9,7 +9,10 @@ import type { Slot } from './slots.ts';
 
 export interface RecordOptions {
   readonly kinds: KindTeller | null;
-  /** Nodes that changed after this transaction are marked; null: only those that changed between two replies. */
+  /**
+   * Znodes modified after this zxid are marked as changed. If it is null, only znodes that changed between two replies
+   * are marked.
+   */
   readonly since: bigint | null;
 }
 
@@ -34,7 +37,10 @@ export function toNodeRecord(slot: Slot, options: RecordOptions, chroot: string)
   };
 }
 
-/** Stat tells ephemerals only: the owner of containers and TTL nodes is hidden from clients (DataNode.copyStat). */
+/**
+ * A Stat reveals only whether a znode is ephemeral. The server hides the owner of container and TTL znodes
+ * (DataNode.copyStat).
+ */
 export function classifyNode(options: RecordOptions, chroot: string, path: string, stat: Stat): KindInfo {
   if (stat.ephemeralOwner !== 0n) return { kind: 'ephemeral', ttlMs: null };
   return options.kinds?.kindOf(`${chroot}${path}`, stat.czxid) ?? PERSISTENT;

@@ -1,6 +1,6 @@
 /**
- * The nodes that a walk has in hand, in the one order: a linked list of slots, each a node on its way from its name to
- * its record, and of markers, each the place where the further children of a listed node go.
+ * The read-ahead window of a walk, as a linked list in traversal order. A slot is a znode that is being read. A cursor
+ * marks the position at which the remaining children of a listed znode are inserted.
  */
 
 import { isAtOrBelow } from '../order.ts';
@@ -8,12 +8,12 @@ import type { LeftNode } from '../source.ts';
 import type { Head } from './node-reader.ts';
 import type { Names } from './name-list.ts';
 
-/** A listed node's children, from the next one that has no slot yet. */
+/** Tracks the children of a listed znode. `nextIndex` is the first child that has no slot yet. */
 export class Marker {
   readonly isSlot = false;
   readonly slot: Slot;
   readonly names: Names;
-  /** Memory that the names take, bytes. */
+  /** The memory that the names occupy. */
   readonly bytes: number;
   nextIndex: number;
   prev: Entry | null = null;
@@ -29,16 +29,16 @@ export class Marker {
 
 export type Part = 'none' | 'asked' | 'have';
 
-/** One node. */
+/** A znode that the walk is reading. */
 export class Slot {
   readonly isSlot = true;
-  /** Below the walk's root. */
+  /** The path relative to the root of the walk. */
   readonly relative: string;
   readonly path: string;
-  /** The listing that it comes from, and its place there; null for the root. */
+  /** The child list that contains this znode, or null for the root. `index` is the znode's position in that list. */
   readonly from: Marker | null;
   readonly index: number;
-  /** It lies before the place where the walk begins: it only leads there. */
+  /** Whether the znode precedes the resume point. It is then only traversed, and not emitted. */
   readonly silent: boolean;
   headPart: Part = 'none';
   dataPart: Part = 'none';
@@ -46,16 +46,16 @@ export class Slot {
   head: Head | null = null;
   data: Uint8Array | null = null;
   left: LeftNode | null = null;
-  /** Whether room was taken for its data. */
+  /** Whether read-ahead memory is reserved for the znode's data. */
   wantsData = false;
-  /** Children that the server listed. */
+  /** The number of children that the server listed. */
   listed = 0;
-  /** Behind it, once it is listed. */
+  /** The cursor over this znode's children, which follows it in the list. Null until the children are listed. */
   marker: Marker | null = null;
   changed = false;
-  /** How often it was read anew because it changed between two replies. */
+  /** How often the znode was read again because it changed between two replies. */
   retries = 0;
-  /** It is in the list no more: replies for it come too late. */
+  /** Whether the slot was removed from the list. Late replies for it are ignored. */
   dropped = false;
   prev: Entry | null = null;
   next: Entry | null = null;
@@ -68,12 +68,12 @@ export class Slot {
     this.silent = silent;
   }
 
-  /** Whether everything is there that its record needs. */
+  /** Whether everything needed for the znode's record has been read. */
   get isWhole(): boolean {
     return this.left !== null || (this.headPart === 'have' && this.dataPart === 'have' && this.namesPart === 'have');
   }
 
-  /** Bytes of data that it holds, or will. */
+  /** The bytes of data that the slot holds or has reserved. */
   get dataBytes(): number {
     return this.wantsData ? (this.head?.stat.dataLength ?? 0) : 0;
   }
@@ -92,7 +92,7 @@ export type Entry = Slot | Marker;
 export class SlotList {
   #first: Entry | null = null;
   #last: Entry | null = null;
-  /** Slots in the list. */
+  /** The number of slots in the list, excluding cursors. */
   count = 0;
 
   get first(): Entry | null {
@@ -103,7 +103,7 @@ export class SlotList {
     return this.#last;
   }
 
-  /** Puts an entry behind another; null for the first place. */
+  /** Inserts an entry after `before`, or at the front if `before` is null. */
   insertBehind(entry: Entry, before: Entry | null): void {
     const after = before === null ? this.#first : before.next;
     entry.prev = before;

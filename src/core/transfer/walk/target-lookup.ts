@@ -1,6 +1,6 @@
 /**
- * The target's nodes for a stream of the source's: each is looked up, far ahead, and nothing below a node that is not
- * there is asked for. It costs what the source's nodes cost, however large the target is.
+ * Looks up the target znode for each znode of a source stream, with read-ahead. Descendants of a missing znode are not
+ * requested. The cost depends only on the size of the source, however large the target is.
  */
 
 import type { Endpoint } from '../endpoint.ts';
@@ -16,13 +16,13 @@ const AHEAD_BYTES = 8 * 1024 * 1024;
 const BATCH_NODES = 256;
 const FEW_ASKED = 16;
 
-/** What is known of a node by those below it: all that is kept of it when it is through. */
+/** Whether a target znode exists. This is all that its descendants need after its own lookup is complete. */
 interface Place {
   readonly relative: string;
   there: 'unknown' | 'yes' | 'no';
 }
 
-/** One node that is looked up. */
+/** The lookup of one znode. */
 interface Query {
   readonly a: SourceEntry;
   readonly path: string;
@@ -35,7 +35,7 @@ interface Query {
 
 export interface LookupOptions {
   readonly acl: boolean;
-  /** Whether the target's data is read. */
+  /** Whether to read the data of the target znodes. */
   readonly data: boolean;
 }
 
@@ -47,7 +47,7 @@ export class Lookup {
   readonly #batch: ReadBatch<Query>;
   #chroot = '';
   #queue: Query[] = [];
-  /** The last node and what is above it. */
+  /** The most recently added znode and its ancestors. */
   readonly #lineage: Place[] = [];
   #bytes = 0;
   #asked = 0;
@@ -58,7 +58,11 @@ export class Lookup {
   #failure: { readonly error: unknown } | null = null;
   #wake: (() => void) | null = null;
 
-  /** @param root the target's, absolute, without the chroot. The endpoint must be prepared. */
+  /**
+   * The endpoint must be prepared.
+   *
+   * @param root The absolute path of the target, without the chroot.
+   */
   constructor(endpoint: Endpoint, root: string, options: LookupOptions) {
     this.#endpoint = endpoint;
     this.#root = root;
@@ -71,7 +75,7 @@ export class Lookup {
     );
   }
 
-  /** The source's nodes, each with the target's. @throws as RecordSource.read */
+  /** Pairs each source znode with its target znode. Throws the same errors as `NodeRecordSource.read`. */
   async *pairs(entries: Entries): AsyncGenerator<readonly Pair[]> {
     this.#chroot = (await this.#endpoint.client()).chroot;
     const source = entries[Symbol.asyncIterator]();
@@ -91,7 +95,7 @@ export class Lookup {
     }
   }
 
-  /** The source reads ahead as far as there is room for what it brings. */
+  /** Pulls more batches from the source while the read-ahead limits allow it. */
   #pull(source: AsyncIterator<readonly SourceEntry[]>): void {
     if (this.#pulling || this.#ended || this.#queue.length >= AHEAD_NODES || this.#bytes >= AHEAD_BYTES) return;
     this.#pulling = true;
@@ -163,7 +167,9 @@ export class Lookup {
     if (this.#asked === 0 && !pace.hasRoom) void pace.room().then(() => this.#planSoon());
   }
 
-  /** What is not there has nothing below it, and what is not to be written is not looked up. */
+  /**
+   * Starts a lookup. No request is needed if the source znode was skipped, or if the target's parent does not exist.
+   */
   #begin(query: Query, hasRoom: boolean): void {
     const { a, parent } = query;
     if (isLeft(a) && a.left !== 'vanished') this.#finish(query, null);

@@ -12,7 +12,7 @@ import { maskAcl, sameAcls, withoutRepeats, type NodeRecord } from '../record.ts
 /** Lets the session create the children of a znode and then set its final ACL. */
 const TEMPORARY_PERMS = Perms.CREATE | Perms.ADMIN;
 
-/** The ACL that a znode is created with. */
+/** The ACL with which a znode is created. */
 export interface Grant {
   readonly acl: readonly Acl[];
   /** Replaces `acl` once all descendants exist. Null if `acl` is already final. */

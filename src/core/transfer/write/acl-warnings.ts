@@ -7,7 +7,7 @@ import type { Acl } from '../../model/acl.ts';
 import type { WarningKind } from '../../model/job-warnings.ts';
 import { sessionRights } from './acl-rules.ts';
 
-/** @param before the current ACL, or null for a new znode */
+/** @param before The current ACL, or null for a new znode. */
 export function findAclWarnings(
   before: readonly Acl[] | null,
   after: readonly Acl[],

@@ -1,4 +1,4 @@
-/** Provides ACLs for new znodes that the source gives none, and for parents that are created implicitly. */
+/** Provides ACLs for new znodes that have no ACL in the source, and for parents that are created implicitly. */
 
 import { widensAccess } from '../../model/acl-comparison.ts';
 import { isMasked, type Acl, type Id } from '../../model/acl.ts';
@@ -30,7 +30,7 @@ export class AncestorAcls {
   readonly #identities: readonly Id[];
   readonly #stack: Ancestor[] = [];
 
-  /** @param reader must read ACLs */
+  /** @param reader A reader that is configured to read ACLs. */
   constructor(reader: NodeReader, identities: readonly Id[]) {
     this.#reader = reader;
     this.#identities = identities;
@@ -47,7 +47,7 @@ export class AncestorAcls {
     return this.#stack.at(-1)?.path === parentPath(path);
   }
 
-  /** Reads the ACL of the nearest existing ancestor. @throws as NodeReader.head */
+  /** Reads the ACL of the nearest existing ancestor. Throws the same errors as `NodeReader.readMetadata`. */
   async loadParentOf(path: string): Promise<void> {
     const parent = parentPath(path) ?? path;
     let acl: readonly Acl[] | null = null;
@@ -62,9 +62,9 @@ export class AncestorAcls {
   }
 
   /**
-   * The ACL for a child of the parent that was last loaded or looked up.
+   * Returns the ACL for a child of the parent that was last loaded or looked up.
    *
-   * @param limit the znode's ACL at the source, which the result does not exceed either
+   * @param limit The znode's ACL at the source. The result grants nothing beyond it or beyond the parent's ACL.
    */
   inherit(limit: NodeRecord['acl']): { readonly acl: readonly Acl[] } | Refusal {
     const parent = this.#stack.at(-1)?.acl ?? null;

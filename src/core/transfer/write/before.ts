@@ -1,4 +1,4 @@
-/** Images of nodes before a job touches them. */
+/** Creates the before-images that let History undo a job's writes. */
 
 import type { Stat } from '../../model/stat.ts';
 import { formatId } from '../../model/zxid.ts';
@@ -9,7 +9,12 @@ import type { NodeRecord } from '../record.ts';
 import type { WriteStep } from './plan.ts';
 import { buildCreatedStat, type Act } from './step.ts';
 
-/** The images that an act calls for; none for a creation. @param path absolute, without the chroot @param again see BeforeImage */
+/**
+ * Returns the images to save before a write. A create needs none.
+ *
+ * @param path The absolute path, without the chroot.
+ * @param again See BeforeImage.again.
+ */
 export function imagesFor(tools: TransferTools, path: string, act: Act, now: NodeRecord, again = false): BeforeImage[] {
   const { data, acl, aclMasked, kind, ttlMs, stat } = now;
   if (stat === null || act.kind === 'create') return [];
@@ -32,22 +37,30 @@ export function imagesFor(tools: TransferTools, path: string, act: Act, now: Nod
   return out;
 }
 
-/** The entry that lets undo delete a new znode. @param stat null if it is unknown whether the create was applied */
+/**
+ * Creates the entry that lets undo delete a new znode.
+ *
+ * @param stat Null if it is unknown whether the create was applied.
+ */
 export function creationImage(tools: TransferTools, path: string, want: NodeRecord, stat: Stat | null): BeforeImage {
   const { data, acl, kind, ttlMs } = want;
   const image = { path, action: 'create', data: null, acl, aclMasked: false, kind, ttlMs } as const;
   return { ...image, stat: stat ?? buildCreatedStat(0n), after: dataPrint(tools, data) };
 }
 
-/** The entry for a znode that is deleted unread, so that undo reports it instead of claiming success. */
+/**
+ * Creates the entry for a znode that is deleted without being read, so that undo reports it instead of claiming
+ * success.
+ */
 export function unreadableImage(path: string, { kind, stat }: NodeRecord): BeforeImage {
   const image = { path, action: 'delete', data: null, acl: null, aclMasked: true, kind, ttlMs: null } as const;
   return { ...image, stat: stat ?? buildCreatedStat(0n), after: 'unreadable' };
 }
 
 /**
- * The images for a write that is sent again after a conflict or a lost reply. Data or an ACL whose version has not
- * moved is skipped: its first image is still right, and the znode may show an intermediate state of the job's own.
+ * Returns the images for a write that is retried after a conflict or a lost reply. Data or an ACL whose version is
+ * unchanged is skipped: its first image is still correct, and the znode may be in an intermediate state that the job
+ * itself caused.
  */
 export function retryImagesFor(tools: TransferTools, step: WriteStep, act: Act, now: NodeRecord): BeforeImage[] {
   const planned = step.act;
@@ -59,7 +72,7 @@ export function retryImagesFor(tools: TransferTools, step: WriteStep, act: Act, 
   );
 }
 
-/** Tells one state of a node from another. */
+/** Returns a key that changes whenever the znode is recreated, or its data or ACL is set. */
 export function stateKey({ stat }: NodeRecord): string {
   return stat === null ? '' : `${formatId(stat.czxid)}:${stat.version}:${stat.aversion}`;
 }

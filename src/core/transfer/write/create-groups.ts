@@ -1,6 +1,7 @@
 /**
- * Small new nodes, several in one multi: a server spends more on a request than on the node that it makes. Must hold:
- * each node comes to what it would have come to alone, and a group takes places in the pace for all its work.
+ * Batches the creation of small znodes into multis, because the request overhead costs a server more than the create
+ * itself. Each znode gets the same outcome as if it were created alone. A batch occupies slots in the request window in
+ * proportion to its size.
  */
 
 import { Op } from '../../client/op.ts';
@@ -10,15 +11,21 @@ import { buildCreatedStat, createdAs, outcomeOf, perform, requestBytes, type Act
 
 export const GROUP_NODES_MAX = 32;
 const GROUP_BYTES_MAX = 16 * 1024;
-/** In a group, so many nodes cost Apache's server no more than one does alone. With four, other clients wait longer. */
+/**
+ * In a multi, this many creates cost Apache's server no more than a single one. With four, other clients see higher
+ * latency.
+ */
 const NODES_PER_PLACE = 2;
-/** So many are made alone first, one after the other with success; twice as many again after a group has failed. */
+/**
+ * Batching starts after this many consecutive single creates have succeeded. The threshold doubles whenever a batch
+ * fails.
+ */
 export const ALONE_FIRST = 1_000;
 
 interface Member {
   readonly path: string;
   readonly act: Extract<Act, { kind: 'create' }>;
-  /** Since when it holds a place in the pace; null: it shares another's. */
+  /** The time at which this create took a slot in the request window. Null if it shares another create's slot. */
   readonly startMs: number | null;
   readonly resolve: (outcome: Outcome | Promise<Outcome>) => void;
 }
@@ -36,7 +43,10 @@ export class CreateGroups {
     this.#bytesMax = Math.min(GROUP_BYTES_MAX, endpoint.requestBytesMax / 4);
   }
 
-  /** As `perform`; a step that is `free` may go at the end of this turn, with others. Never rejects. */
+  /**
+   * Executes a write step. If the step is `free`, it may be delayed until the next microtask and batched with others.
+   * Never rejects.
+   */
   perform({ path, act, czxid, free }: WriteStep): Promise<Outcome> {
     if (!free || act.kind !== 'create' || act.want.kind !== 'persistent')
       return perform(this.#endpoint, path, act, czxid);
@@ -70,7 +80,7 @@ export class CreateGroups {
     }
   }
 
-  /** @returns what became of them all; null: none was made, and each is to get an answer of its own */
+  /** @returns The outcome of all creates, or null if the multi failed and each create must be retried separately. */
   async #together(members: readonly Member[]): Promise<Outcome | null> {
     try {
       const ops = members.map(({ path, act }) => Op.create(path, act.want.data, { acl: act.acl }));

@@ -22,12 +22,16 @@ export class CreatedJournal {
     this.#writing ??= this.#write();
   }
 
-  /** @throws the error of a failed write, so that the job stops creating znodes that cannot be undone */
+  /** Rethrows the error of a failed journal write, so that the job stops creating znodes that cannot be undone. */
   throwFailure(): void {
     if (this.#failure !== null) throw this.#failure.error;
   }
 
-  /** Waits until everything is durable. @throws UsageError FileFailed */
+  /**
+   * Waits until all entries are durable.
+   *
+   * @throws UsageError FileFailed if a write has failed.
+   */
   async flush(): Promise<void> {
     await this.#writing;
     this.throwFailure();

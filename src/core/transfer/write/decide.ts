@@ -1,4 +1,7 @@
-/** What is to be done to one node: pure. In: what should be there, what is there, and the rules. Out: a decision. */
+/**
+ * Decides what to do with one znode, given its desired state, its current state and the job's rules. It has no side
+ * effects.
+ */
 
 import { UsageError } from '../../model/errors.ts';
 import type { ItemAction, ItemReason, Policy } from '../api.ts';
@@ -12,9 +15,9 @@ export interface Decision {
   readonly differences: readonly Difference[];
   readonly reason: ItemReason | null;
   readonly message: string | null;
-  /** Nothing below the node is looked at either. */
+  /** Whether the znode's descendants are skipped too. */
   readonly blocks: boolean;
-  /** The whole job ends here. */
+  /** Whether the whole job ends at this znode. */
   readonly stops: boolean;
 }
 
@@ -22,18 +25,18 @@ export interface Rules {
   readonly policy: Policy;
   readonly acl: boolean;
   readonly removeExtra: boolean;
-  /** Whether both sides know their kinds. */
+  /** Whether both sides know their znode kinds. */
   readonly kinds: boolean;
-  /** What the job itself has begun to change before it was interrupted. */
+  /** Whether the job itself had begun to change this znode before it was interrupted. */
   readonly ours: (path: string, now: NodeRecord, want: NodeRecord) => boolean;
 }
 
 /**
- * Decides for a node.
+ * Decides what to do with one znode.
  *
- * @param want what the source has; null: nothing
- * @param now what the target has; null: nothing
- * @returns null where there is nothing to say: only the target has it, and it stays
+ * @param desired The source's entry, or null if it has none.
+ * @param current The target's entry, or null if it has none.
+ * @returns Null if there is nothing to do or report, as for a znode that exists only in the target and is kept.
  */
 export function decide(path: string, want: SourceEntry | null, now: SourceEntry | null, rules: Rules): Decision | null {
   if (want === null) return now === null || !rules.removeExtra ? null : decideExtra(now);
@@ -43,7 +46,7 @@ export function decide(path: string, want: SourceEntry | null, now: SourceEntry 
     return { action: 'create', differences: [], reason: null, message: null, blocks: false, stops: false };
   if (isLeft(now)) {
     if (now.left === 'ephemeral') return leave('kindDiffers', 'the target has an ephemeral node there', true);
-    // Who may not read a node may still create below it.
+    // A session that cannot read a znode may still be allowed to create its children.
     return leave(now.left, now.message, now.left !== 'unreadable');
   }
   return decideBoth(path, want, now, rules);
@@ -56,13 +59,13 @@ function decideExtra(now: SourceEntry): Decision {
 }
 
 function decideBoth(path: string, want: NodeRecord, now: NodeRecord, rules: Rules): Decision {
-  // The file speaks only of what is below it.
+  // The source contains only descendants of this znode, so there is nothing to compare.
   if (want.implied === true)
     return { action: 'same', differences: [], reason: null, message: null, blocks: false, stops: false };
   if (isEphemeralKind(now)) return leave('kindDiffers', 'the target has an ephemeral node there', true);
   const carriesAcl = rules.acl && want.defaultAcl !== true;
   const masked = carriesAcl && (want.acl === null || want.aclMasked || now.aclMasked);
-  // One that is masked cannot be written, however it differs.
+  // Ignore differences in a masked ACL, because it cannot be written.
   const differences = differencesOf(want, now, rules.kinds).filter((each) => each !== 'acl' || (carriesAcl && !masked));
   const kindDiffers = differences.includes('kind');
   const reason = kindDiffers ? 'kindDiffers' : masked ? 'aclMasked' : null;
@@ -83,7 +86,11 @@ function decideBoth(path: string, want: NodeRecord, now: NodeRecord, rules: Rule
   );
 }
 
-/** For a node that is not to be overwritten. @param differences those that matter to somebody */
+/**
+ * Decides for a znode that must not be overwritten.
+ *
+ * @param differences The significant differences.
+ */
 function decideKept(decision: Omit<Decision, 'action'>, differences: readonly Difference[], policy: Policy): Decision {
   if (differences.length === 0) return { ...decision, differences, action: 'same' };
   if (differences.every((each) => each === 'kind')) return { ...decision, differences, action: 'leave' };
@@ -98,7 +105,11 @@ function decideKept(decision: Omit<Decision, 'action'>, differences: readonly Di
   return policy === 'stop' ? { ...there, action: 'fail', stops: true } : { ...there, action: 'leave' };
 }
 
-/** Why the policy `stop` ends a job. @param path absolute */
+/**
+ * Creates the error with which the policy `stop` ends a job.
+ *
+ * @param path The absolute path of the conflicting znode.
+ */
 export function existsError(path: string, differences: readonly Difference[]): UsageError {
   const data = differences.includes('data');
   const acl = differences.includes('acl');
@@ -114,13 +125,12 @@ function differingText(differences: readonly Difference[]): string {
   return `${differences.map((each) => names[each]).join(' and ')} ${differences.length === 1 ? 'differs' : 'differ'}`;
 }
 
-/** Whether the target's node is the very one that was exported, untouched since. */
+/** Whether the target znode is the one that was exported, and has not been modified since. */
 function isAsExported({ stat: then }: NodeRecord, { stat: now }: NodeRecord): boolean {
   if (then === null || now === null) return false;
   return then.czxid === now.czxid && then.mzxid === now.mzxid && then.aversion === now.aversion;
 }
 
-/** A node that stays as it is. */
 export function leave(reason: ItemReason, message: string | null, blocks: boolean): Decision {
   return { action: 'leave', differences: [], reason, message, blocks, stops: false };
 }

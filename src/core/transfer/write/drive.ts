@@ -1,4 +1,4 @@
-/** Carries a plan out, and tells of it. */
+/** Executes the write plan of a job and reports the results. */
 
 import { listLogins } from '../../model/acl-rights.ts';
 import { statIfShown } from '../../client/presence.ts';
@@ -21,17 +21,18 @@ import { TemporaryAcls } from './temporary-acls.ts';
 export interface DriveOptions {
   readonly target: LiveSide;
   readonly strategy: Strategy;
-  /** Whether nodes are created with the source's ACLs. */
+  /** Whether znodes are created with the source's ACLs. */
   readonly acls: boolean;
-  /** Where an interrupted job was. */
+  /** The checkpoint to resume from, or null for a new job. */
   readonly from: Checkpoint | null;
 }
 
 /**
- * Plans what the pairs call for, and does it. A dry run ends where the job would, by the same error.
+ * Plans and executes the writes for a stream of znode pairs. A dry run stops at the same znode and with the same error
+ * as the real job would.
  *
- * @returns what a dry run finds that would not arrive
- * @throws what ends a job: UsageError Exists (policy stop), Unreachable, FileFailed; AuthFailedError; CancelledError
+ * @returns The znodes that would not reach the target, as found by a dry run.
+ * @throws UsageError Exists (for the policy `stop`), Unreachable or FileFailed; AuthFailedError; or CancelledError.
  */
 export async function drive(
   run: JobRun,
@@ -91,12 +92,12 @@ export async function drive(
 async function pushAll(run: JobRun, pipeline: Pipeline, steps: readonly Step[]): Promise<void> {
   for (const step of steps) {
     if (step.kind !== 'mark' && !run.stepAtOnce()) await run.step();
-    // What is sent in one turn goes in one write.
+    // Avoid `await` where possible, so that requests from the same tick share one socket write.
     if (!pipeline.offer(step)) await pipeline.push(step);
   }
 }
 
-/** Reads one node of the target anew. */
+/** Returns a function that reads the current state of one target znode. */
 function lookAt(run: JobRun, target: LiveSide, strategy: Strategy): LookAt {
   const reader = new NodeReader(run.endpoint(target), strategy.acl);
   return async (path, relative, withData) => {

@@ -53,7 +53,10 @@ function trackTemporaryAcl(temporary: TemporaryAcls, step: WriteStep, outcome: O
   if (step.second && (outcome.kind === 'done' || isLockedOut(outcome))) temporary.delete(step.path);
 }
 
-/** A session that can no longer read a znode's ACL has lost the ADMIN permission that the temporary ACL gave it. */
+/**
+ * If the session can no longer read a znode's ACL, it has lost the ADMIN permission from the temporary ACL. The final
+ * ACL must therefore be in place.
+ */
 function isLockedOut(outcome: Outcome): boolean {
   return outcome.kind === 'refused' && (outcome.reason === 'unreadable' || outcome.reason === 'NoAuth');
 }
@@ -67,12 +70,12 @@ function updateJournal({ run, created }: HookDeps, step: WriteStep, outcome: Out
   } else if (outcome.kind === 'refused' && !maybeApplied) {
     if (act.kind === 'remove') before?.withdraw?.(path, 'delete');
     if (act.kind === 'change' && act.data !== null) before?.withdraw?.(path, 'setData');
-    // The step before a second step may have written an interim ACL.
+    // Keep the image if this is a follow-up step, because the first step may have written an interim ACL.
     if (act.kind === 'change' && act.acl !== null && !step.second) before?.withdraw?.(path, 'setAcl');
   }
 }
 
-/** The znode has been counted with its first step, so only a problem with its ACL remains to be reported. */
+/** The znode was counted with its first step, so only a problem with its ACL remains to be reported. */
 function reportFinalAcl(run: JobRun, step: WriteStep, note: Note): void {
   const { action, differences, reason, message, kind, dataLength } = note;
   if (action !== 'fail' && (action !== 'leave' || reason === 'unreadable')) return;

@@ -1,4 +1,4 @@
-/** Builds the notes that a job reports for each znode. */
+/** Builds the report that a job emits for each znode. */
 
 import type { WarningKind } from '../../model/job-warnings.ts';
 import type { NodeRecord } from '../record.ts';
@@ -15,7 +15,7 @@ export const SILENT: Note = {
   exists: true,
 };
 
-/** Left out by a rule, and not for what it is. */
+/** Whether the znode was skipped by a general rule, and not because of a conflict with its state. */
 export function isRule({ reason }: Note): boolean {
   return reason === 'ephemeral' || reason === 'system' || reason === 'unreadable' || reason === 'vanished';
 }

@@ -1,7 +1,7 @@
 /**
- * Writes in the order of a plan, many under way at once. One session's requests are carried out in the order sent, so
- * that a child's create goes right behind its parent's. Must hold: steps are settled in their order; what a lost
- * connection left open is found out, and done again if it must be, before anything new is sent.
+ * Pipelines the writes of a plan. ZooKeeper executes a session's requests in order, so a child's create can directly
+ * follow its parent's. Steps are settled in plan order. After a connection loss, every uncertain write is checked, and
+ * repeated if necessary, before anything new is sent.
  */
 
 import { invariant } from '../../base/invariant.ts';
@@ -15,22 +15,22 @@ import { existsError } from './decide.ts';
 import type { Look, Note, Step, WriteStep } from './plan.ts';
 import { perform, requestBytes, type Outcome } from './step.ts';
 
-/** Steps that may be under way, those that are settled and wait for earlier ones included. */
+/** The maximum number of unsettled steps, including finished ones that wait for earlier steps. */
 const STEPS_MAX = 2_048;
-/** Data that may be under way, bytes. */
 const BYTES_MAX = 4 * 1024 * 1024;
-/** After this many rounds in which nothing came through, what ends the connection is a request of ours. */
+/** After this many recovery rounds without progress, one of our own requests is probably closing the connection. */
 const ROUNDS_MAX = 8;
-/** How often one node is looked at anew because it was overtaken. */
+/** How often a znode is read again after conflicting writes by other clients. */
 const LOOKS_MAX = 6;
 const LOOKS_AT_ONCE = 32;
 /**
- * Requests of a session are carried out in order: one that ends the connection is always the first that did not take
- * place. When a request was that this often, it is sent alone; when it is lost so, too, it is the reason.
+ * A session's requests run in order, so a request that closes the connection is always the first one that was not
+ * applied. After being that request this many times, it is sent alone. If it keeps losing the connection when alone, it
+ * fails.
  */
 const BLAMED_MAX = 3;
 const LOST_ALONE_MAX = 3;
-/** A server that answers that it is busy is left alone for so long, ms, and longer each time. */
+/** The delay after a server reports that it is busy. It grows with each round. */
 const BUSY_PAUSE_MS = 200;
 
 interface Running {
@@ -38,11 +38,14 @@ interface Running {
   sent: boolean;
   outcome: Outcome | null;
   looks: number;
-  /** A reply for it was lost. */
+  /** Whether a reply for this step was lost. */
   lost: boolean;
-  /** Its data or its ACL has been written, but not both. */
+  /** Whether the step's data or its ACL has been written, but not both. */
   partial?: boolean;
-  /** How often the connection ended with it under way; so often as the first that did not take place; with nothing else. */
+  /**
+   * Connection losses while this step was in flight: all recent ones (`losses`), those where it was the first unapplied
+   * request (`blamed`), and those where it was the only request (`lossesAlone`).
+   */
   losses: number;
   blamed: number;
   lossesAlone: number;
@@ -50,15 +53,22 @@ interface Running {
 }
 
 export interface PipelineHooks {
-  /** A node is through. */
+  /** Called when a znode is complete. */
   settled(step: Step & { readonly kind: 'note' | 'write' }, note: Note): void;
-  /** The last outcome of a write. @param maybeApplied all or part of it may be applied even if it was refused */
+  /**
+   * Called with the final outcome of a write.
+   *
+   * @param maybeApplied Whether all or part of the write may have been applied, even if it was refused.
+   */
   answered(step: WriteStep, outcome: Outcome, maybeApplied: boolean): void;
-  /** A node was not tried, since what is above it failed. */
+  /** Called for a znode that was not written because an ancestor failed. */
   suppressed(step: WriteStep): void;
-  /** Everything before a mark is through. */
+  /** Called when all steps before a checkpoint step are complete. */
   reached(step: Step & { readonly kind: 'mark' }): void;
-  /** Nodes are about to be changed that were not when they were planned. Resolves when that is written down. */
+  /**
+   * Called before retrying writes to znodes that have changed since planning. Resolves when their new state is durably
+   * recorded.
+   */
   touching(looks: readonly { readonly step: WriteStep; readonly look: Look }[]): Promise<void>;
 }
 
@@ -73,26 +83,29 @@ export class Pipeline {
   #troubled = false;
   #rounds = 0;
   #ends: { readonly error: unknown } | null = null;
-  /** The node under which nothing can be made. */
+  /** The path of a failed znode whose subtree is being skipped. */
   #blocked: string | null = null;
   #wake: (() => void)[] = [];
-  /** Nodes with a second step to come, and the second steps that came before their first was through. */
+  /**
+   * The state of each step that has a follow-up step for the same znode. The next map holds the follow-ups that are
+   * waiting for such a step.
+   */
   readonly #leaders = new Map<string, 'open' | 'done' | 'refused'>();
   readonly #followers = new Map<string, Running>();
 
-  /** @param groups null: each node has a request of its own */
+  /** @param batcher Null sends a separate request for each znode. */
   constructor(endpoint: Endpoint, hooks: PipelineHooks, groups: CreateGroups | null) {
     this.#endpoint = endpoint;
     this.#hooks = hooks;
     this.#groups = groups;
   }
 
-  /** Takes the next step, when there is room for it. @throws what ends the job */
+  /** Adds the next step, and waits for room if necessary. Throws if the job cannot continue. */
   async push(step: Step): Promise<void> {
     while (!this.offer(step)) await this.#makeRoom();
   }
 
-  /** Takes the next step if there is room for it now. @returns whether it did @throws what ends the job */
+  /** Adds the next step if there is room now, and returns whether it was added. Throws if the job cannot continue. */
   offer(step: Step): boolean {
     if (step.kind === 'write' && !this.#hasRoom(step)) return false;
     if (this.#ends !== null) throw this.#ends.error;
@@ -127,7 +140,7 @@ export class Pipeline {
     if (step.second && leader !== 'open') this.#leaders.delete(step.relative);
   }
 
-  /** What waits for a step is sent when that is done, and is not when that is refused. */
+  /** Sends a step's follow-up if the step succeeded, and drops the follow-up if it was refused. */
   #led(step: WriteStep, done: boolean): void {
     const follower = this.#followers.get(step.relative);
     if (follower === undefined) {
@@ -137,25 +150,25 @@ export class Pipeline {
     this.#followers.delete(step.relative);
     this.#leaders.delete(step.relative);
     if (done && this.#troubled) {
-      // What comes before it in order has still to be sent.
+      // Earlier steps must be resent first, so leave this one to the recovery.
       follower.sent = true;
       follower.outcome = HELD;
     } else if (done) this.#send(follower, follower.step as WriteStep);
-    // Else it is found not to have been sent when its turn comes.
+    // If the first step was refused, the follow-up stays unsent and is suppressed when its turn comes.
   }
 
-  /** Waits until everything is through. @throws what ends the job */
+  /** Waits until all steps are settled. Throws if the job cannot continue. */
   async drain(): Promise<void> {
     while (this.#length > 0 && this.#ends === null) await this.#makeRoom();
     if (this.#ends !== null) throw this.#ends.error;
   }
 
-  /** Waits for the replies that are still to come, whatever they are. */
+  /** Waits for all outstanding replies, whatever their outcome. */
   async settle(): Promise<void> {
     while (this.#sent > 0) await this.#changed();
   }
 
-  /** Reports the writes that were sent but will never be settled, because the job ends. Call `settle` first. */
+  /** Reports the writes that were sent but will never be settled, because the job ends. Call `waitForReplies` first. */
   abandon(): void {
     for (const running of this.#running.splice(this.#first)) {
       const { step, outcome } = running;
@@ -194,7 +207,7 @@ export class Pipeline {
 
   #send(running: Running, step: WriteStep): void {
     this.#sent++;
-    // What is sent again goes alone and in order, so that a request that ends the connection is found.
+    // Retries are never batched, so that a request that closes the connection can be identified.
     const performed =
       running.sent || this.#groups === null
         ? perform(this.#endpoint, step.path, step.act, step.czxid)
@@ -214,7 +227,7 @@ export class Pipeline {
     });
   }
 
-  /** Settles what is through, in order. */
+  /** Settles the finished steps at the front of the queue, in order. */
   #advance(): void {
     while (this.#length > 0) {
       const running = this.#running[this.#first] as Running;
@@ -227,7 +240,7 @@ export class Pipeline {
     }
   }
 
-  /** @returns whether it is settled */
+  /** @returns Whether the step was settled. */
   #settleFirst(running: Running): boolean {
     const { step, sent, outcome } = running;
     if (step.kind === 'mark') this.#hooks.reached(step);
@@ -259,14 +272,18 @@ export class Pipeline {
       this.#hooks.settled(step, { ...note, reason, message: outcome.message ?? note.message });
       return;
     }
-    // Where the parent is missing its other children fail alike: that is said once.
+    // If the parent is missing, all its other children would fail the same way. Block the parent, so that this is
+    // reported only once.
     if (outcome.blocks)
       this.#blocked =
         step.act.kind === 'create' && outcome.reason === 'NoNode' ? (parentOf(step.relative) ?? '') : step.relative;
     this.#hooks.settled(step, { ...note, action: outcome.action, reason: outcome.reason, message: outcome.message });
   }
 
-  /** Everything that was sent has an end, then what is open is looked at, then sent again, in order. */
+  /**
+   * Waits for all outstanding replies, reads each znode whose write is uncertain, and then resends the necessary writes
+   * in order.
+   */
   async #recover(): Promise<void> {
     await this.settle();
     if (this.#ends !== null) return;
@@ -282,13 +299,13 @@ export class Pipeline {
     if (this.#endpoint.signal.aborted && this.#endpoint.ready === null) throw new CancelledError();
     if (isPassing(last) && !isWeather(last))
       await pause(this.#endpoint.clock, BUSY_PAUSE_MS * this.#rounds, this.#endpoint.signal);
-    // Another server may lag behind the one that took the write.
+    // The new server may lag behind the one that received the write.
     await this.#endpoint.read('write', (client) => client.sync('/'));
     const looks = await mapPooled(open, LOOKS_AT_ONCE, undefined, async (running) => {
       const step = running.step as WriteStep;
       if (running.outcome === HELD)
         return { running, step, look: { outcome: null, act: step.act, note: step.note, now: null, stops: null } };
-      // Bad weather has its own bounds.
+      // Connection failures have their own limits, so they do not count as rechecks.
       if (running.outcome?.kind === 'again' && !isWeather(running.outcome.error)) running.looks++;
       running.lost ||=
         running.outcome?.kind === 'again' && isPassing(running.outcome.error) && !running.outcome.error.retrySafe;
@@ -329,14 +346,18 @@ export class Pipeline {
   }
 }
 
-/** Not sent yet. */
+/** The outcome of a step that was held back during recovery and has not been sent yet. */
 const HELD: Outcome = { kind: 'again', error: new ConnectionLostError('not sent yet', false) };
 
 function mayBeApplied({ lost, partial = false, outcome }: Running): boolean {
   return lost || partial || (outcome?.kind === 'again' && isPassing(outcome.error) && !outcome.error.retrySafe);
 }
 
-/** @param alone whether it goes alone now */
+/**
+ * Charges a connection loss to the first request that was not applied.
+ *
+ * @param alone Whether that request will now be sent alone.
+ */
 function blame(first: Running | undefined, alone: boolean): void {
   if (first === undefined) return;
   if (first.losses > 0) {

@@ -9,13 +9,13 @@ import type { AclWrite, Act } from './step.ts';
 export type ChangeAct = Extract<Act, { kind: 'change' }>;
 
 export interface ChangePlan {
-  /** Sent when the walk reaches the znode. */
+  /** The write to send when the walk reaches the znode. */
   readonly first: ChangeAct | null;
-  /** Sent when the walk has finished the znode's descendants. */
+  /** The ACL to set when the walk has finished the znode's descendants. */
   readonly postponed: AclWrite | null;
 }
 
-/** @param postponesAcl whether the new ACL would get in the way of the writes below the znode */
+/** @param postponesAcl Whether the new ACL would block the writes below the znode. */
 export function planChange(
   whole: ChangeAct,
   current: readonly Acl[] | null,
@@ -30,7 +30,7 @@ export function planChange(
   }
   const interim = buildInterimAcl(current, acl.value);
   const keepsWrite = sessionRights(acl.value, session).write === true;
-  // An interim ACL is of no use to a session that may not write under it either.
+  // An interim ACL is useless if the session may not write under it either.
   if ((keepsWrite && !postponesAcl) || sessionRights(interim, session).write === false) {
     return { first: { ...whole, aclFirst: true }, postponed: null };
   }
@@ -40,7 +40,7 @@ export function planChange(
   };
 }
 
-/** The state in which a postponed write expects to find the znode. The data is dropped to save memory. */
+/** Returns the state in which a postponed write expects to find the znode. The data is dropped to save memory. */
 export function predictRecord(now: NodeRecord, first: ChangeAct | null): NodeRecord {
   if (first === null || now.stat === null) return { ...now, data: null };
   const version = now.stat.version + (first.data === null ? 0 : 1);

@@ -1,4 +1,4 @@
-/** What a plan is made of: notes, marks and writes, in the order in which they are settled. */
+/** Defines the steps of a write plan: reports, checkpoints and writes. They are settled in plan order. */
 
 import type { WarningKind } from '../../model/job-warnings.ts';
 import type { ItemAction, ItemReason } from '../api.ts';
@@ -6,7 +6,7 @@ import type { Postponed } from '../job-log.ts';
 import type { Difference, Kind, NodeRecord } from '../record.ts';
 import type { AclWrite, Act, Outcome } from './step.ts';
 
-/** What a report says of a node. */
+/** What a job reports about one znode. */
 export interface Note {
   readonly action: ItemAction;
   readonly differences: readonly Difference[];
@@ -14,37 +14,40 @@ export interface Note {
   readonly message: string | null;
   readonly kind: Kind;
   readonly dataLength: number;
-  /** Whether the target has the node. */
+  /** Whether the znode exists in the target. */
   readonly exists: boolean;
   readonly warnings?: WarningKind[] | undefined;
 }
 
-/** A node for which nothing is sent. */
+/** A step for a znode that needs no request. */
 export interface NoteStep {
   readonly kind: 'note';
   readonly relative: string;
   readonly note: Note;
-  /** A rule left it out. */
+  /** Whether a general rule skipped the znode. */
   readonly leftOut: boolean;
-  /** It is counted, and not told of. */
+  /** Whether the znode is only counted, without emitting a result. */
   readonly silent: boolean;
 }
 
-/** A place up to which a job can be gone on with from. */
+/** A position from which an interrupted job can resume. */
 export interface MarkStep {
   readonly kind: 'mark';
   readonly at: string;
   readonly postponed: readonly Postponed[];
 }
 
-/** What a second look at a node says: it is settled, or this is to be sent. */
+/**
+ * The result of reading a znode again after a conflict or a lost reply. Either `outcome` settles the step, or `act`
+ * must be sent.
+ */
 export interface Look {
   readonly outcome: Outcome | null;
   readonly act: Act | null;
   readonly note: Note;
-  /** What is there now, where it is about to be changed. */
+  /** The znode's current state, if it is about to be changed. */
   readonly now: NodeRecord | null;
-  /** The whole job ends here, for these differences; null: it goes on. */
+  /** The differences that end the whole job under the policy `stop`. Null if the job continues. */
   readonly stops: readonly Difference[] | null;
 }
 
@@ -54,24 +57,27 @@ export interface WriteStep {
   readonly path: string;
   act: Act;
   note: Note;
-  /** Of the node that is meant; null: it is the job's own, or does not show it. */
+  /** The czxid that the znode must have. Null if the job created the znode or cannot read its stat. */
   czxid: bigint | null;
-  /** Memory that it holds, bytes. */
+  /** The size of the data that the step holds in memory. */
   readonly bytes: number;
-  /** Another step for the same node follows, and is done only if this one is. */
+  /** Whether a follow-up step for the same znode exists. The follow-up runs only if this step succeeds. */
   readonly leads: boolean;
   /** If this step writes a temporary ACL, the ACL that replaces it later. */
   readonly finalAcl?: AclWrite | undefined;
-  /** It is one more act on a node that is counted by another step. */
+  /** Whether this is a follow-up step for a znode that an earlier step has already counted. */
   readonly second: boolean;
-  /** A creation that later steps may overtake: none needs the node, and none takes away the right to make it. */
+  /**
+   * Whether this create may be reordered after later steps. That requires that none of them needs the znode or revokes
+   * the permission to create it.
+   */
   free: boolean;
-  /** The state of the node whose image was kept. */
+  /** The state key of the znode when its before-image was saved. */
   imaged: string | null;
   /**
-   * Looks at the node again, after a request that was overtaken, or whose end is not known.
+   * Reads the znode again after a conflicting write or an unknown outcome.
    *
-   * @param lost a reply was lost, now or before, so that the request may have been carried out
+   * @param lost Whether any reply for this step was lost, so that the write may have been applied.
    */
   look(lost: boolean): Promise<Look>;
 }

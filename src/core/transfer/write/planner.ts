@@ -1,8 +1,7 @@
 /**
- * Turns pairs into the steps of a writing job, in the order in which they are to be sent: a node before what is below
- * it, and what must come after (removals, ACLs that would lock this session out) when everything below is through.
- * Must hold: a node is touched only after its image is kept and the log knows of it; what is postponed is never more
- * than the nodes on the way to the present one.
+ * Turns znode pairs into ordered write steps. Parents are created before their children. Removals, and ACLs that would
+ * lock the session out, wait until the subtree is complete, so only ancestors of the current znode are ever deferred. A
+ * znode is changed only after its before-image and write intent are durable.
  */
 
 import type { ZooKeeper } from '../../client/api.ts';
@@ -30,15 +29,14 @@ import { replan, type Replanned } from './replan.ts';
 import { ANY_VERSION, requestBytes, type Act } from './step.ts';
 import type { Strategy } from './strategy.ts';
 
-/** At least this many nodes lie between two places to go on from. */
 const MARK_EVERY = 500;
 
 export interface PlannerOptions {
-  /** The target's root, absolute, without the chroot. */
+  /** The absolute path of the target, without the chroot. */
   readonly root: string;
   readonly client: Pick<ZooKeeper, 'chroot'>;
   readonly strategy: Strategy;
-  /** Whether nodes are created with the ACLs of the source. */
+  /** Whether znodes are created with the source's ACLs. */
   readonly acls: boolean;
   /** See JobOptions.openAcl. */
   readonly openAcl: boolean;
@@ -49,14 +47,13 @@ export interface PlannerOptions {
   readonly before: BeforeSink | null;
   readonly tools: TransferTools;
   readonly log: JobLog;
-  /** Reads a node of the target. */
   readonly look: LookAt;
 }
 
-/** @param withData whether its data matters */
+/** Reads the current state of a target znode. Its data is read only if `withData` is true. */
 export type LookAt = (path: string, relative: string, withData: boolean) => Promise<SourceEntry | null>;
 
-/** Nodes that do not arrive, and the first of them, relative. */
+/** The number of znodes that do not reach the target, and the relative path of the first one. */
 export interface Missing {
   nodes: number;
   first: string | null;
@@ -75,18 +72,18 @@ export class Planner {
   readonly #stack: PostStack;
   #unmarked = 0;
   #skipBelow: string | null = null;
-  /** Why the policy has ended the job: in a dry run just where it ends the job itself. */
+  /** Set when the policy `stop` ends the job. A dry run stops at the same znode. */
   stopped: UsageError | null = null;
-  /** In a dry run: nodes of the source that would not be at the target as they are there. */
+  /** In a dry run, the source znodes that would be missing or different at the target. */
   readonly missing: Missing = { nodes: 0, first: null };
 
-  /** @param postponed what an interrupted job had still to do. @param at where it was */
+  /** `postponed` and `at` come from the checkpoint of an interrupted job. */
   constructor(options: PlannerOptions, postponed: readonly Postponed[], at: string | null) {
     this.#options = options;
     this.#stack = PostStack.restore(postponed, at);
   }
 
-  /** The steps, in batches; each batch's images and intents are durable when it comes. */
+  /** Yields the steps in batches. A batch's before-images and write intents are durable before it is yielded. */
   async *steps(pairs: AsyncIterable<readonly Pair[]>): AsyncGenerator<readonly Step[]> {
     let held: Pair | null = null;
     for await (const batch of pairs) {
@@ -130,7 +127,7 @@ export class Planner {
     return this.#options.ancestors.loadParentOf(absolutePath(this.#options.root, path));
   }
 
-  /** Images and intents of acts that are not those that were planned. */
+  /** Saves the before-images and write intents for retries that differ from the planned writes. */
   async touching(looks: readonly { readonly step: WriteStep; readonly look: Look }[]): Promise<void> {
     const images: BeforeImage[] = [];
     const touches: Touch[] = [];
@@ -166,7 +163,7 @@ export class Planner {
       this.#decide(out, { path, a, b: this.#ownUnread(pair) }, hasChildren);
     }
     if (this.#options.dryRun) this.#foresee(pair, out.steps.slice(before));
-    // Within what is skipped there is no place to go on from: that it is skipped would not be known.
+    // Never checkpoint inside a skipped subtree: a resumed job would not know that it is skipped.
     if (++this.#unmarked < MARK_EVERY || this.stopped !== null || this.#skipBelow !== null) return;
     this.#unmarked = 0;
     out.steps.push({ kind: 'mark', at: path, postponed: this.#stack.state() });
@@ -202,7 +199,7 @@ export class Planner {
     this.missing.first ??= path;
   }
 
-  /** What the job itself made before it was interrupted, and may not read until its own ACL is set. */
+  /** Recognizes a znode that the job created before an interruption, but cannot read until its final ACL is set. */
   #ownUnread({ path, a, b }: Pair): SourceEntry | null {
     if (a === null || isLeft(a) || b === null || !isLeft(b)) return b;
     const assumed = assumeData(b, a.data);
@@ -333,14 +330,14 @@ export class Planner {
     return true;
   }
 
-  /** Nothing comes of a node, nor of what is below it where it is not there. */
+  /** Reports a failed znode. If the znode does not exist, its descendants are skipped too. */
   #refuse(out: Batch, relative: string, note: Note): void {
     this.#stack.block();
     if (!note.exists) this.#skipBelow = relative;
     out.steps.push(noteStep(relative, note, false, false));
   }
 
-  /** Does what was postponed for nodes that the walk has left. @param path where it is now; null at the end */
+  /** Plans the deferred actions of the znodes that the walk has left. `path` is null at the end of the walk. */
   #pop(out: Batch, path: string | null): void {
     for (const waiting of this.#stack.leave(path)) this.#finish(out, waiting);
   }
@@ -367,7 +364,7 @@ export class Planner {
 
   #write(relative: string, act: Act, note: Note, former: NodeRecord | null, role: StepRole = {}): WriteStep {
     const path = absolutePath(this.#options.root, relative);
-    // What a second look is compared with needs no data.
+    // A recheck does not compare the old data, so drop it to save memory.
     const seen = former === null ? null : { ...former, data: null };
     const bytes =
       act.kind === 'create' ? (act.want.data?.length ?? 0) : act.kind === 'change' ? (act.data?.value?.length ?? 0) : 0;

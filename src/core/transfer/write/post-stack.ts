@@ -1,4 +1,7 @@
-/** What waits until everything below a node is through. Must hold: all that waits lies on the way to the present node. */
+/**
+ * Holds the writes that must wait until a znode's descendants are complete. Every entry belongs to the current znode or
+ * one of its ancestors.
+ */
 
 import { formatId, parseId } from '../../model/zxid.ts';
 import type { Acl } from '../../model/acl.ts';
@@ -10,22 +13,22 @@ import type { Note } from './plan.ts';
 export interface Waiting {
   readonly relative: string;
   readonly act: 'remove' | 'setAcl';
-  /** Of the data for a removal, of the ACL for the rest. */
+  /** The version that the write requires: the data version for a removal, and the ACL version otherwise. */
   readonly version: number;
   readonly acl: readonly Acl[] | null;
-  /** What was there when it was planned. */
+  /** The znode's state when the write was planned. */
   readonly former: NodeRecord | null;
   readonly note: Note;
-  /** The node is counted by another step. */
+  /** Whether an earlier step has already counted the znode. */
   readonly second: boolean;
-  /** Something below it was left. */
+  /** Whether a descendant was skipped, so that the znode cannot be removed. */
   blocked: boolean;
 }
 
 export class PostStack {
   #entries: Waiting[] = [];
 
-  /** @param at the node that the job had come to */
+  /** @param at The relative path of the checkpoint. */
   static restore(postponed: readonly Postponed[], at: string | null): PostStack {
     const stack = new PostStack();
     const names = at === null ? [] : namesOf(at);
@@ -55,19 +58,21 @@ export class PostStack {
     this.#entries.push(waiting);
   }
 
-  /** The present node stays: what is above it cannot be removed. */
+  /** Marks all ancestors as not removable, because the current znode stays. */
   block(): void {
     for (const entry of this.#entries) entry.blocked = true;
   }
 
-  /** What is through when the walk comes to a node, deepest first; everything at the end (null). */
+  /**
+   * Pops the entries whose subtrees are complete when the walk reaches `path`, deepest first. Null pops all entries.
+   */
   leave(path: string | null): Waiting[] {
     const out: Waiting[] = [];
     for (;;) {
       const top = this.#entries[this.#entries.length - 1];
       if (top === undefined || (path !== null && isAtOrBelow(path, top.relative))) return out;
       this.#entries.pop();
-      // What is left of it stays in the way of what is above it.
+      // A znode that stays also prevents the removal of its ancestors.
       if (top.blocked) this.block();
       out.push(top);
     }
@@ -77,7 +82,6 @@ export class PostStack {
     return this.leave(null);
   }
 
-  /** For a checkpoint. */
   state(): Postponed[] {
     return this.#entries.map(({ relative, act, version, acl, former, second, blocked }) => ({
       depth: namesOf(relative).length,

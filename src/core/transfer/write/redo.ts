@@ -1,6 +1,7 @@
 /**
- * A second look at a node whose write was overtaken, or whose reply was lost: pure. In: what was to be done, and what
- * is there now. Out: it is done, or it stays as it is, or what is to be done instead.
+ * Decides what to do after a write conflicted with another client or its reply was lost. Given the planned write and
+ * the znode's current state, the write is either done, abandoned or replaced by another one. This file has no side
+ * effects.
  */
 
 import type { Stat } from '../../model/stat.ts';
@@ -11,20 +12,23 @@ import type { Decision } from './decide.ts';
 import type { Look, Note } from './plan.ts';
 import { ANY_VERSION, createdAs, DONE, type Act } from './step.ts';
 
-/** What was planned, and the rules by which it is decided anew. */
+/** A planned write, with the function that decides it again. */
 export interface Planned {
   readonly act: Act;
   readonly note: Note;
-  /** What was there when it was planned. */
+  /** The znode's state when the write was planned. */
   readonly former: NodeRecord | null;
-  /** @param ours whether the job's own request may have made the difference */
+  /** @param ours Whether the job's own request may have caused the difference. */
   readonly decideAnew: (
     now: SourceEntry | null,
     ours: boolean,
   ) => { readonly decision: Decision | null; readonly act: Act | null };
 }
 
-/** @param lost a reply was lost, so that the request may have been carried out. @param seen what is there */
+/**
+ * @param lost Whether a reply was lost, so that the write may have been applied.
+ * @param seen The znode's current state.
+ */
 export function lookAgain({ act, note, former, decideAnew }: Planned, lost: boolean, seen: SourceEntry | null): Look {
   const look = { outcome: null, act: null, note, now: null, stops: null };
   const now = lost && seen !== null && isLeft(seen) ? (assumeOwnWrite(act, former, seen) ?? seen) : seen;
@@ -95,13 +99,17 @@ function assumeOwnWrite(act: Act, former: NodeRecord | null, seen: LeftNode): No
 const doneAs = (act: Act, now: SourceEntry | null): Look['outcome'] =>
   act.kind === 'create' && now !== null && !isLeft(now) && now.stat !== null ? createdAs(now.stat) : DONE;
 
-/** Whether a node may be the one that was to be removed. @param stat null: it does not show it, and the version decides */
+/**
+ * Whether the znode may still be the one that was to be removed.
+ *
+ * @param stat Null if the session cannot read the stat. The server's version check then decides.
+ */
 function isStill(version: number, former: NodeRecord | null, stat: Stat | null): boolean {
   if (version === ANY_VERSION || stat === null) return true;
   return former !== null && stat.czxid === former.stat?.czxid && stat.version === version;
 }
 
-/** What is known of a node that cannot be read. */
+/** Builds a record without data from whatever is known about an unreadable znode. */
 export function unreadRecord({ path, kind, head }: LeftNode): NodeRecord {
   return {
     path,
@@ -115,13 +123,19 @@ export function unreadRecord({ path, kind, head }: LeftNode): NodeRecord {
   };
 }
 
-/** A node whose data cannot be read, as what it would be if it were that data; null where its length says otherwise. */
+/**
+ * Builds a record for an unreadable znode, assuming that it holds `data`. Returns null if its data length contradicts
+ * that.
+ */
 export function assumeData(node: LeftNode, data: Uint8Array | null): NodeRecord | null {
   if (node.head?.stat.dataLength !== (data?.length ?? 0)) return null;
   return { ...unreadRecord(node), data };
 }
 
-/** Found as it should be: by our own request, if that was on its way, else by another's. */
+/**
+ * Returns the report for a znode that already has the desired state. It counts as our write if a reply was lost, and as
+ * unchanged otherwise.
+ */
 function noteOf(note: Note, decision: Decision | null, lost: boolean): Note {
   return lost || decision === null ? note : { ...note, action: 'same', differences: [] };
 }
@@ -144,7 +158,10 @@ function isFresh(act: Act, { stat }: NodeRecord): boolean {
   return act.kind === 'change' && stat?.aversion === 0;
 }
 
-/** Whether no more can have happened than the job's own request: a step to what it did not ask for is somebody else's. */
+/**
+ * Whether the job's own request alone can explain the znode's current state. Any other change must come from another
+ * client.
+ */
 function isOneStepOn(act: Act, former: NodeRecord, now: NodeRecord): boolean {
   if (act.kind !== 'change' || former.stat === null || now.stat === null || former.stat.czxid !== now.stat.czxid)
     return false;

@@ -1,4 +1,4 @@
-/** Plans a write again for a znode that no longer is as it was when the write was first planned. */
+/** Plans a write again for a znode that has changed since the write was first planned. */
 
 import type { NodeRecord } from '../record.ts';
 import { isLeft, type SourceEntry } from '../source.ts';
@@ -13,7 +13,7 @@ export interface Replanned {
   readonly act: Act | null;
 }
 
-/** @param ours whether the job's own request may have caused the difference */
+/** @param ours Whether the job's own request may have caused the difference. */
 export function replan(strategy: Strategy, step: WriteStep, now: SourceEntry | null, ours: boolean): Replanned {
   const { act } = step;
   const current = now === null || isLeft(now) ? null : now;
@@ -34,7 +34,7 @@ export function replan(strategy: Strategy, step: WriteStep, now: SourceEntry | n
   return { decision, act: { kind: 'change', data, acl: acl === null ? null : { value: acl, aversion }, aclFirst } };
 }
 
-/** The record that the step's write would produce. */
+/** Returns the record that the step's write would produce. */
 function buildWantedRecord({ act, relative: path, note }: WriteStep, now: NodeRecord | null): NodeRecord | null {
   if (act.kind === 'create') return { ...act.want, path };
   if (act.kind === 'remove') return null;

@@ -1,6 +1,7 @@
 /**
- * One write to one node, from its request to what became of it. Must hold: it is version-checked, and goes to the node
- * that was seen; when its reply is lost the node is looked at again before anything else is sent for it.
+ * Performs one write to one znode and classifies its outcome. Every write is conditional on the version and the
+ * identity of the znode that was read. After a lost reply, the znode must be read again before anything else is sent
+ * for it.
  */
 
 import { statIfShown } from '../../client/presence.ts';
@@ -13,7 +14,7 @@ import type { ItemAction, ItemReason } from '../api.ts';
 import { modeOf, type NodeRecord } from '../record.ts';
 import { WOULD_EXPOSE } from './acl-rules.ts';
 
-/** Of a node that does not show its own. */
+/** The version that disables the server's version check. It is used when the session cannot read a znode's stat. */
 export const ANY_VERSION = -1;
 
 export interface AclWrite {
@@ -21,7 +22,7 @@ export interface AclWrite {
   readonly aversion: number;
 }
 
-/** What is sent. */
+/** A write to one znode. */
 export type Act =
   | { readonly kind: 'create'; readonly want: NodeRecord; readonly acl: readonly Acl[] }
   | {
@@ -33,7 +34,10 @@ export type Act =
     }
   | { readonly kind: 'remove'; readonly version: number };
 
-/** What became of it. `again`: not known, or overtaken; `ends`: the job cannot go on. */
+/**
+ * The outcome of a write. `again` means that the result is unknown or that another client interfered. `ends` means that
+ * the job cannot continue.
+ */
 export type Outcome =
   | {
       readonly kind: 'done';
@@ -49,30 +53,29 @@ export type Outcome =
       readonly blocks: boolean;
       readonly partial?: boolean;
     }
-  /** `partial`: one of the two requests of a change has succeeded. */
+  /** `partial` is set if one of the two requests of a change has succeeded. */
   | { readonly kind: 'again'; readonly error: ZooError; readonly partial?: boolean }
   | { readonly kind: 'ends'; readonly error: unknown };
 
 export const DONE: Outcome = { kind: 'done', reason: null, message: null };
 
-/** The stat of a new znode of which only the creating transaction is known, or nothing at all (zxid 0). */
+/** Builds the stat of a new znode when only its creation zxid is known. Pass 0 if even that is unknown. */
 export function buildCreatedStat(zxid: bigint): Stat {
   const counters = { version: 0, cversion: 0, aversion: 0, dataLength: 0, numChildren: 0 };
   return { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: 0n, mtime: 0n, ephemeralOwner: 0n, ...counters };
 }
 
-/** Of a creation. */
 export const createdAs = (stat: Stat): Outcome => ({ kind: 'done', reason: null, message: null, created: stat });
 
 /**
- * Sends a write at once, or not at all. Never rejects. A version tells one state of a node from another, but not one
- * node from another that has its name since: both begin at 0, and nothing else can be checked by the server
- * (PrepRequestProcessor.checkAndIncVersion). Between a look and a write whole minutes can lie, for a parent that waits
- * for its children, and in a job that pauses. So the node is looked at once more, right before: what is left is the
- * time between two requests. Looks and writes go in the order of the calls. A node that does not show its Stat to this
- * session goes by its version alone.
+ * Sends a write without waiting for a connection, so that requests keep their call order. Never rejects.
  *
- * @param czxid of the node that is meant; null: it is the job's own, or does not show it
+ * The server can check only a version (PrepRequestProcessor.checkAndIncVersion), and a recreated znode starts at
+ * version 0 again. Minutes can pass between reading and writing a znode, for example while a job is paused. So the
+ * czxid is checked just before the write, which narrows the race to the time between two requests. If the session
+ * cannot read the stat, only the version is checked.
+ *
+ * @param czxid The czxid that the znode must have. Null if the job created the znode or cannot read its stat.
  */
 export function perform(endpoint: Endpoint, path: string, act: Act, czxid: bigint | null): Promise<Outcome> {
   if (act.kind === 'create') return create(endpoint, path, act.want, act.acl);
@@ -97,7 +100,7 @@ async function ifItIs(
     }
   } catch (error) {
     const outcome = outcomeOf(error);
-    // The write was not sent.
+    // Only the check was lost. The write itself was never sent, so it is safe to retry.
     return outcome.kind === 'again' && isWeather(error)
       ? { kind: 'again', error: new ConnectionLostError(error.message, false) }
       : outcome;
@@ -110,7 +113,7 @@ async function create(endpoint: Endpoint, path: string, want: NodeRecord, acl: r
   try {
     return createdAs((await endpoint.now('write', (client) => client.create(path, want.data, options))).stat);
   } catch (error) {
-    // Somebody else was quicker: what is there now decides.
+    // Another client created the znode first, so decide again based on its state.
     if (isAnswer(error, ErrorCode.NodeExists)) return { kind: 'again', error };
     if (isAnswer(error, ErrorCode.NoNode)) return { ...refused('NoNode', 'its parent is not there'), blocks: true };
     const outcome = outcomeOf(error);
@@ -123,7 +126,7 @@ async function remove(endpoint: Endpoint, path: string, version: number): Promis
     await endpoint.now('write', (client) => client.delete(path, version));
     return DONE;
   } catch (error) {
-    // Gone is what was wanted.
+    // The znode is already gone, which is the desired result.
     if (isAnswer(error, ErrorCode.NoNode)) return DONE;
     if (isAnswer(error, ErrorCode.NotEmpty))
       return left('hasChildren', 'it has children that were left, or that came meanwhile');
@@ -132,7 +135,7 @@ async function remove(endpoint: Endpoint, path: string, version: number): Promis
   }
 }
 
-/** Both requests go behind one another: the new ACL may take away what the data's needs. */
+/** Sets the data and then the ACL, in that order, because the new ACL may revoke the permission to set the data. */
 async function change(endpoint: Endpoint, path: string, act: Extract<Act, { kind: 'change' }>): Promise<Outcome> {
   const { data, acl } = act;
   const setData = async (): Promise<Outcome> => {
@@ -158,7 +161,7 @@ async function change(endpoint: Endpoint, path: string, act: Extract<Act, { kind
   const lost = [dataEnd, aclEnd].find((outcome) => outcome.kind === 'again' && isWeather(outcome.error));
   if (worst?.kind === 'ends') return worst;
   if (worst !== undefined) return isPartial ? markPartial(lost ?? worst) : (lost ?? worst);
-  // What the old ACL forbade the new one may allow.
+  // The old ACL forbade setting the data, but the new one may allow it.
   if (dataEnd.kind === 'refused' && acl !== null && aclEnd.kind === 'done') {
     return markPartial(await setData().catch(changeOutcome));
   }
@@ -192,10 +195,10 @@ const refused = (reason: ItemReason, message: string): Extract<Outcome, { kind: 
   blocks: false,
 });
 
-/** Answers that would be given to everything that follows, too. */
+/** Every later request would fail with these errors too, so they end the job. */
 const ENDS = new Set<string>(['AuthFailed', 'SessionClosedRequireSaslAuth']);
 
-/** What a failure means for any write. */
+/** Converts an error to the outcome of a write. */
 export function outcomeOf(error: unknown): Outcome {
   if (!(error instanceof ZooError) || error instanceof CancelledError || ENDS.has(error.code))
     return { kind: 'ends', error };
@@ -210,7 +213,12 @@ function isAnswer(error: unknown, number: number): error is KeeperError {
   return error instanceof KeeperError && error.number === number;
 }
 
-/** The bytes of the longest request that an act sends: a server ends the connection at a longer one than its jute.maxbuffer. @param path with the chroot */
+/**
+ * Returns the size of the largest request that a write sends. A server closes the connection if a request exceeds its
+ * jute.maxbuffer.
+ *
+ * @param path The absolute path, including the chroot.
+ */
 export function requestBytes(path: string, act: Act): number {
   const header = 8 + 4 + utf8Length(path);
   if (act.kind === 'create') {
@@ -229,7 +237,7 @@ function utf8Length(text: string): number {
   let bytes = 0;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);
-    // A pair of surrogates is four bytes.
+    // A surrogate pair takes four bytes, so each half counts as two.
     bytes += unit < 0x80 ? 1 : unit < 0x800 || (unit >= 0xd800 && unit <= 0xdfff) ? 2 : 3;
   }
   return bytes;

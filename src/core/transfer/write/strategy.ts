@@ -1,4 +1,4 @@
-/** What a writing job wants of a node: the one place where jobs differ. */
+/** Defines what each kind of writing job does with a znode. The rest of the write pipeline is the same for all jobs. */
 
 import { aclKey, applyAclChange, resolveAuthEntries } from '../../model/acl-change.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
@@ -9,21 +9,21 @@ import { decide, leave, type Decision, type Rules } from './decide.ts';
 
 export interface Choice {
   readonly decision: Decision;
-  /** What is to be there afterwards; null: nothing. */
+  /** The desired state of the znode. Null if it should not exist or is not written. */
   readonly want: NodeRecord | null;
 }
 
 export interface Strategy {
-  /** @returns null where there is nothing to say of a node */
+  /** @returns Null if there is nothing to do or report for the znode. */
   choose(path: string, a: SourceEntry | null, b: SourceEntry | null, ours: boolean): Choice | null;
-  /** Changes are made when everything below is through. */
+  /** Whether a znode is changed only after all its descendants are complete. */
   readonly childrenFirst: boolean;
-  /** Whether data and ACLs of the target are looked at. */
+  /** Whether the target's data is read. `acl` says the same for its ACLs. */
   readonly data: boolean;
   readonly acl: boolean;
 }
 
-/** Makes the target like the source. */
+/** Creates the strategy that makes the target match the source. */
 export function writeStrategy(rules: Rules): Strategy {
   return {
     childrenFirst: false,
@@ -38,11 +38,11 @@ export function writeStrategy(rules: Rules): Strategy {
 }
 
 /**
- * Removes what is there. A removal needs a right on the parent alone: what may not be read goes, too, unless it has
- * children, which cannot be listed then. One that does not even show whether it is ephemeral goes where ephemerals do,
- * or where it is the node that was named.
+ * Creates the strategy that deletes a subtree. Deleting needs a permission only on the parent, so an unreadable znode
+ * is deleted too, unless it has children that cannot be listed. If even its stat is hidden, it might be ephemeral. It
+ * is then deleted only if ephemerals are included or it is the job's root.
  *
- * @param kept whether what is removed is kept for an undo, and so read whole
+ * @param isJournaled Whether deleted znodes are saved for undo, which requires reading their data and ACLs.
  */
 export function deleteStrategy(ephemerals: boolean, kept: boolean): Strategy {
   return {
@@ -58,7 +58,7 @@ export function deleteStrategy(ephemerals: boolean, kept: boolean): Strategy {
   };
 }
 
-/** @param unseen whether it goes without showing what it is */
+/** @param allowUnknownKind Whether to delete the znode even if its stat is hidden. */
 function removeUnread({ left, message, head }: LeftNode, unseen: boolean): Decision {
   if (left !== 'unreadable' || (head !== undefined && head.stat.numChildren > 0)) return leave(left, message, true);
   if (head === undefined && !unseen)
@@ -67,7 +67,10 @@ function removeUnread({ left, message, head }: LeftNode, unseen: boolean): Decis
   return { ...plain('remove'), reason: left, message: how };
 }
 
-/** Changes ACLs. Where an ACL came masked it is left: writing it would lock out whoever is behind the masked ids. */
+/**
+ * Creates the strategy that changes ACLs. A znode with a masked ACL is skipped, because writing that ACL back would
+ * lock out the masked users.
+ */
 export function aclStrategy(
   acl: readonly Acl[],
   mode: 'replace' | 'add' | 'remove',

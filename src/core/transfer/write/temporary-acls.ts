@@ -18,7 +18,11 @@ export class TemporaryAcls {
   /** The keys are absolute paths. */
   readonly #pending = new Map<string, PendingAcl>();
 
-  /** Takes over the temporary ACLs of an interrupted job. @param at the relative path of its checkpoint */
+  /**
+   * Takes over the temporary ACLs of an interrupted job.
+   *
+   * @param at The relative path of that job's checkpoint.
+   */
   restore(root: string, at: string | null, postponed: readonly Postponed[]): void {
     for (const { act, acl, second, version, depth } of postponed) {
       if (act !== 'setAcl' || acl === null || !second) continue;
@@ -50,7 +54,7 @@ export class TemporaryAcls {
   }
 }
 
-/** @returns whether the znode certainly has no temporary ACL any more */
+/** @returns Whether the znode certainly no longer has a temporary ACL. */
 async function replaceTemporaryAcl(endpoint: Endpoint, path: string, { final, written }: PendingAcl): Promise<boolean> {
   try {
     // After a lost reply, the znode may be one that another client created.

@@ -1,6 +1,7 @@
 /**
- * GBK, Big5 and Shift_JIS. The runtime only reads them: the table for writing is made by reading every code once.
- * Must hold: a character that has two codes is written with the one that the value had at that position.
+ * Codecs for GBK, Big5 and Shift_JIS. The runtime can only decode them, so the encoding table is built by decoding
+ * every code once. A character that has two codes is written with the code that the original value had at that
+ * position.
  */
 
 import { ByteOutput } from '../byte-streams.ts';
@@ -12,16 +13,19 @@ type Ranges = readonly (readonly [first: number, last: number])[];
 
 interface Charset {
   readonly label: string;
-  /** The runtime's name. */
+  /** The TextDecoder label of the encoding. */
   readonly decoder: string;
-  /** How many bytes a character has, by its first two. */
+  /** Returns the byte length of a character, given its first two bytes. */
   readonly width: (lead: number, next: number) => number;
-  /** The codes that new characters are written with; of two for one character, the first. */
+  /** The code ranges used to encode new characters. If a character has two codes, the first is used. */
   readonly written: Ranges;
-  /** Punctuation and everyday characters, and the lowest second byte that they have. */
+  /** The code ranges of punctuation and common characters. `usualTrailMin` is their lowest trail byte. */
   readonly usual: Ranges;
   readonly usualTrailMin: number;
-  /** Frequent in prose and settings: they decide where a short text fits two encodings. */
+  /**
+   * Matches characters that are frequent in prose and settings. They break the tie when a short text is valid in two
+   * encodings.
+   */
   readonly frequent: RegExp;
 }
 
@@ -30,7 +34,7 @@ const LINE_FEED = 10;
 
 const widthOf = (code: number): number => (code > 0xffff ? 4 : code > 0xff ? 2 : 1);
 
-/** The characters beyond ASCII, each as the number that its bytes spell. */
+/** Returns the code of each non-ASCII character, as a big-endian number. */
 function codesIn(bytes: Uint8Array, { width }: Charset, countMax = Infinity): number[] {
   const codes: number[] = [];
   for (let at = 0; at < bytes.length && codes.length < countMax;) {
@@ -58,7 +62,7 @@ function tableOf(codes: readonly number[], charset: Charset): Map<string, number
   );
 }
 
-/** The codes that the original value used for each character, in order of occurrence. */
+/** Returns the codes that the original value used for each character, in order of occurrence. */
 function listOwnCodes(outer: Uint8Array, charset: Charset): Map<string, number[]> {
   const codes = codesIn(outer, charset);
   const distinct = [...new Set(codes)];
@@ -145,7 +149,7 @@ function doubleByte(charset: Charset): Codec {
 const IN_BOTH_SCRIPTS =
   '，。：的一是不了在人有我他中大上下到和地出也年生自用要以可方成主名文本日月分行定配置器接北京海台市你好世界新高正常信息理系支付商品';
 
-/** Also reads GB18030's characters of four bytes, and keeps those that a value has. */
+/** Also decodes the four-byte characters of GB18030, and preserves those that a value already contains. */
 export const gbk = doubleByte({
   label: 'GBK',
   decoder: 'gb18030',
@@ -160,7 +164,9 @@ export const gbk = doubleByte({
   frequent: new RegExp(`[${IN_BOTH_SCRIPTS}这个为国时会发开关数据库服务测试连户称订单统设产环境]`),
 });
 
-/** Characters of Hong Kong's supplement are kept where a value has them, and not written anew. */
+/**
+ * Characters from the Hong Kong supplement (HKSCS) are preserved if a value already contains them, but cannot be added.
+ */
 export const big5 = doubleByte({
   label: 'Big5',
   decoder: 'big5',
@@ -178,7 +184,7 @@ export const big5 = doubleByte({
   frequent: new RegExp(`[${IN_BOTH_SCRIPTS}這個為國時會發開關數資料庫服務測試連戶稱訂單統設產環境]`),
 });
 
-/** With the additions of Windows (Java's "windows-31j"). */
+/** Includes the Windows extensions (Java's "windows-31j"). */
 export const shiftJis = doubleByte({
   label: 'Shift_JIS',
   decoder: 'shift_jis',

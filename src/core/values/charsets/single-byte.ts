@@ -1,4 +1,4 @@
-/** Latin-1, in which Java stores properties, and its relative from Windows. */
+/** Codecs for Latin-1, which Java uses for properties files, and for Windows-1252. */
 
 import { WESTERN_RUN, decodeLatin1 } from '../../base/text-file.ts';
 import type { Codec } from '../codec.ts';
@@ -7,7 +7,7 @@ import { beginsBinary, textToEncode, utf8Bytes } from './unicode.ts';
 
 const WINDOWS_80_TO_9F = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
-/** @param upper the characters of the bytes 80 to 9F */
+/** @param upper The characters for the bytes 0x80 to 0x9F. */
 function singleByte(label: string, upper: string): Codec {
   const decode = (bytes: Uint8Array): string =>
     decodeLatin1(bytes).replace(/[\x80-\x9f]/g, (char) => upper.charAt(char.charCodeAt(0) - 0x80));
@@ -33,7 +33,7 @@ function singleByte(label: string, upper: string): Codec {
   };
 }
 
-/** ISO 8859-1. */
+/** The codec for ISO 8859-1. */
 export const latin1 = singleByte('Latin-1', decodeLatin1(Uint8Array.from({ length: 32 }, (_, at) => 0x80 + at)));
-/** With the euro and curved quotes. */
+/** Extends Latin-1 with the euro sign, curly quotes and other characters. */
 export const windows1252 = singleByte('Windows-1252', WINDOWS_80_TO_9F);

@@ -1,11 +1,12 @@
-/** UTF-8, which is what all encodings are turned into, and UTF-16. */
+/** Helpers for UTF-8, to which all other encodings are converted, and the UTF-16 codecs. */
 
 import { equalBytes, viewOf } from '../../base/bytes.ts';
 import type { Codec } from '../codec.ts';
 import { ValueError, wellFormed } from '../value-error.ts';
 
-// The one place where a pure layer names these two. They are functions of their input alone, Node and the window both
-// have them, and they bring the tables of the East Asian encodings, which would else be in each bundle.
+// This is the only place where a pure layer uses TextDecoder and TextEncoder. They have no side effects, and exist in
+// both Node and the renderer. They also provide the East Asian encoding tables, which every bundle would otherwise have
+// to include.
 declare const TextDecoder: new (
   label: string,
   options: { fatal: boolean; ignoreBOM: boolean },
@@ -16,11 +17,13 @@ const MARK = '\ufeff';
 const encoder = new TextEncoder();
 const lenientUtf8 = new TextDecoder('utf-8', { fatal: false, ignoreBOM: true });
 
-/** The text in an encoding of the WHATWG's list, with U+FFFD for what is malformed. */
+/** Decodes text in a WHATWG encoding, and replaces malformed sequences with U+FFFD. */
 export const lenientText = (label: string, bytes: Uint8Array): string =>
   new TextDecoder(label, { fatal: false, ignoreBOM: true }).decode(bytes);
 
-/** The same, or null when anything is malformed. A byte order mark stays in the text. */
+/**
+ * Decodes text in a WHATWG encoding, or returns null if any sequence is malformed. A byte order mark stays in the text.
+ */
 export function strictText(label: string, bytes: Uint8Array): string | null {
   try {
     return new TextDecoder(label, { fatal: true, ignoreBOM: true }).decode(bytes);
@@ -29,7 +32,7 @@ export function strictText(label: string, bytes: Uint8Array): string | null {
   }
 }
 
-/** Null when the bytes are no UTF-8. */
+/** Returns null if the bytes are not valid UTF-8. */
 export function strictUtf8(bytes: Uint8Array): string | null {
   const text = lenientUtf8.decode(bytes);
   return text.includes('\ufffd') && !equalBytes(encoder.encode(text), bytes) ? null : text;
@@ -38,27 +41,34 @@ export function strictUtf8(bytes: Uint8Array): string | null {
 /** A lone surrogate becomes U+FFFD. */
 export const utf8Bytes = (text: string): Uint8Array => encoder.encode(text);
 
-/** Control characters that text does not hold: all of C0 but tab, line feed, form feed, carriage return and escape; and DEL. */
+/**
+ * Whether the text contains a control character that suggests binary data: DEL, or any C0 character except tab, line
+ * feed, form feed, carriage return and escape.
+ */
 export const hasControls = (text: string): boolean =>
   /[\u0000-\u0008\u000b\u000e-\u001a\u001c-\u001f\u007f]/.test(text);
 
 const IS_CONTROL = Array.from({ length: 256 }, (_, byte) => hasControls(String.fromCharCode(byte)));
 const HEAD_BYTES = 256;
 
-/** Whether the first bytes hold such a character, which spares most binary values being decoded. */
+/** Whether the first bytes contain a control character. This quick check avoids decoding most binary values. */
 export function beginsBinary(bytes: Uint8Array): boolean {
   for (let at = 0; at < bytes.length && at < HEAD_BYTES; at++)
     if (IS_CONTROL[bytes[at] as number] === true) return true;
   return false;
 }
 
-/** The text of bytes that are UTF-8 without control characters; else null. */
+/** Decodes UTF-8 text. Returns null if the bytes are invalid or contain control characters. */
 export function plainText(bytes: Uint8Array): string | null {
   const text = beginsBinary(bytes) ? null : strictUtf8(bytes);
   return text === null || hasControls(text) ? null : text;
 }
 
-/** The text that an encoding is to write. @throws ValueError when it is none */
+/**
+ * Decodes the UTF-8 content that is about to be converted to another encoding.
+ *
+ * @throws ValueError if the content is not valid UTF-8.
+ */
 export function textToEncode(inner: Uint8Array): string {
   const text = strictUtf8(inner);
   if (text === null) throw new ValueError('notText');
@@ -77,7 +87,8 @@ function utf16(label: string, lowestFirst: boolean): Codec {
   return {
     label,
     kind: 'encoding',
-    // By its mark; without one where at least half is ASCII. Four bytes are more often a number.
+    // Detect UTF-16 by its byte order mark, or else by at least half of the characters being ASCII. A value of four
+    // bytes is more likely a number.
     likeness(bytes) {
       if (bytes.length % 2 !== 0 || bytes.length <= 4) return 0;
       const view = viewOf(bytes.subarray(0, HEAD_BYTES));
@@ -96,7 +107,7 @@ function utf16(label: string, lowestFirst: boolean): Codec {
   };
 }
 
-/** New values get a byte order mark, as from Java's "UTF-16". */
+/** New values get a byte order mark, as with Java's "UTF-16". */
 export const utf16be = utf16('UTF-16BE', false);
-/** As Windows writes it. */
+/** The byte order that Windows uses. */
 export const utf16le = utf16('UTF-16LE', true);

@@ -1,4 +1,4 @@
-/** Base64 (RFC 4648) in the manner in which it was found: alphabet, padding, length of lines, and the blank at its end. */
+/** A base64 codec (RFC 4648) that preserves the original alphabet, padding, line length and trailing whitespace. */
 
 import { ByteOutput, magicBytes } from '../byte-streams.ts';
 import { strictUtf8 } from '../charsets/unicode.ts';
@@ -18,7 +18,7 @@ const STANDARD = magicBytes(`${LETTERS}+/`);
 const FOR_URLS = magicBytes(`${LETTERS}-_`);
 const DIGITS = Int8Array.from({ length: 256 }, (_, byte) => Math.max(STANDARD.indexOf(byte), FOR_URLS.indexOf(byte)));
 const PAD = 0x3d;
-/** Short words and lists of them are base64 by their letters, too. */
+/** Shorter values are not detected as base64, because ordinary words also consist of base64 characters. */
 const UNPADDED_LINE_MIN = 16;
 const PADDED_MIN = 8;
 
@@ -35,7 +35,7 @@ function write(bytes: Uint8Array, { alphabet, padded, lineLength, lineBreak, tai
   return out.put(magicBytes(tail)).written();
 }
 
-/** New values are written as by `Base64.getEncoder()`. */
+/** New values are encoded like Java's `Base64.getEncoder()`. */
 export const base64: Codec = {
   label: 'base64',
   kind: 'packing',

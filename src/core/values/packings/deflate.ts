@@ -1,4 +1,6 @@
-/** Deflate (RFC 1951): bare, within zlib's header (1950) and within gzip's (1952). A header goes back as it was found. */
+/**
+ * Codecs for raw deflate (RFC 1951), zlib (RFC 1950) and gzip (RFC 1952). An edited value keeps its original header.
+ */
 
 import {
   ZStream,
@@ -16,20 +18,20 @@ import type { Codec, Wrap } from '../codec.ts';
 import { ValueError, wellFormed } from '../value-error.ts';
 
 const GZIP_MAGIC = magicBytes('\x1f\x8b\x08');
-/** As GZIPOutputStream and Deflater write them. */
+/** The headers that Java's GZIPOutputStream and Deflater write. */
 const GZIP_HEADER = magicBytes('\x1f\x8b\x08\0\0\0\0\0\0\xff');
 const ZLIB_HEADER = magicBytes('\x78\x9c');
 const GZIP_FLAG = { headerCrc: 2, extra: 4, name: 8, comment: 16 } as const;
 const ZLIB_DICTIONARY = 0x20;
 const WINDOW_BITS = 15;
-/** Classic zlib, which Java and Python have, and Node's; each at its default, its best and its fastest. */
+/** The settings to try: classic zlib (Java, Python) and Node's variant, each at the default, best and fastest level. */
 const DEFAULT_SETTING = { level: 6, legacyHash: true };
 const SETTINGS = [true, false].flatMap((legacyHash) => [6, 9, 1].map((level) => ({ level, legacyHash })));
 const SETTING_SOUGHT_BYTES_MAX = 256 * 1024;
 
 const chunk = new Uint8Array(32 * 1024);
 
-/** Unpacks one stream, and returns the bytes that it was. */
+/** Decompresses one deflate stream into `out`, and returns the compressed bytes that it consumed. */
 function inflate(input: ByteInput, out: ByteOutput): Uint8Array {
   const stream = Object.assign(new ZStream(), {
     input: input.bytes,
@@ -50,7 +52,10 @@ function inflate(input: ByteInput, out: ByteOutput): Uint8Array {
 
 const packDefault: Wrap = (inner) => zlibDeflate(inner, DEFAULT_SETTING);
 
-/** Packs with the setting that makes `packed` of `content`, where one does. It is sought on first use. */
+/**
+ * Returns a compressor that uses the setting that turns `content` into `compressed`, or the default if none does. The
+ * setting is detected on first use.
+ */
 function packingLike(packed: Uint8Array, content: Uint8Array, windowBits = WINDOW_BITS): Wrap {
   let setting: typeof DEFAULT_SETTING | undefined;
   const candidates = content.length > SETTING_SOUGHT_BYTES_MAX ? [] : SETTINGS;
@@ -82,7 +87,10 @@ const writeGzip = (header: Uint8Array, pack: Wrap, inner: Uint8Array): ByteOutpu
     .little(crc32(inner) >>> 0, 4)
     .little(inner.length, 4);
 
-/** Several members go back as one. What stands behind the last, which Java ignores, stays there. */
+/**
+ * Several gzip members are written back as one. Trailing bytes after the last member, which Java ignores, are
+ * preserved.
+ */
 export const gzip: Codec = {
   label: 'gzip',
   kind: 'packing',
@@ -107,7 +115,7 @@ const writeZlib = (header: Uint8Array, pack: Wrap, inner: Uint8Array): ByteOutpu
     .put(pack(inner))
     .big(adler32(inner) >>> 0, 4);
 
-/** What Java's Deflater, Solr and HTTP call deflate: with zlib's header. */
+/** Deflate with a zlib header, which is what Java's Deflater, Solr and HTTP call "deflate". */
 export const deflate: Codec = {
   label: 'deflate',
   kind: 'packing',
@@ -127,7 +135,7 @@ export const deflate: Codec = {
   wrap: (inner) => writeZlib(ZLIB_HEADER, packDefault, inner).written(),
 };
 
-/** `new Deflater(level, true)`, and .NET's DeflateStream. */
+/** Deflate without a header, as written by Java's `new Deflater(level, true)` and .NET's DeflateStream. */
 export const deflateRaw: Codec = {
   label: 'deflate-raw',
   kind: 'packing',

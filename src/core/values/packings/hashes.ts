@@ -1,4 +1,4 @@
-/** The checksums of the frames of LZ4 (XXH32), Zstandard (XXH64) and Snappy (CRC-32C). All unsigned. */
+/** The checksums of LZ4 (XXH32), Zstandard (XXH64) and Snappy (CRC-32C) frames. All results are unsigned. */
 
 import { viewOf } from '../../base/bytes.ts';
 
@@ -10,7 +10,6 @@ const P5 = 0x165667b1;
 const LANE_ROTATIONS = [1, 7, 12, 18];
 const rotate = (value: number, by: number): number => (value << by) | (value >>> (32 - by));
 
-/** XXH32. */
 export function xxh32(bytes: Uint8Array, seed = 0): number {
   const view = viewOf(bytes);
   const lanes = Int32Array.of(seed + P1 + P2, seed + P2, seed, seed - P1);
@@ -39,7 +38,7 @@ const u64 = (value: bigint): bigint => BigInt.asUintN(64, value);
 const rotate64 = (value: bigint, by: bigint): bigint => u64(value << by) | (u64(value) >> (64n - by));
 const round = (lane: bigint, word: bigint): bigint => u64(rotate64(u64(lane + word * Q2), 31n) * Q1);
 
-/** The lower 32 bits of XXH64 with the seed 0. */
+/** Returns the lower 32 bits of XXH64 with seed 0. */
 export function xxh64Low(bytes: Uint8Array): number {
   const view = viewOf(bytes);
   const lanes = BigUint64Array.of(Q1 + Q2, Q2, 0n, -Q1);
@@ -68,7 +67,7 @@ const CASTAGNOLI = Int32Array.from({ length: 256 }, (_, byte) => {
   return crc;
 });
 
-/** CRC-32C, masked as Snappy's framing wants it. */
+/** Returns the CRC-32C, masked as Snappy's framing format requires. */
 export function maskedCrc32c(bytes: Uint8Array): number {
   const crc = ~bytes.reduce((sum, byte) => (sum >>> 8) ^ (CASTAGNOLI[(sum ^ byte) & 0xff] as number), -1);
   return (rotate(crc, 17) + 0xa282ead8) >>> 0;

@@ -1,4 +1,4 @@
-/** LZ4's block, and the four ways in which lz4-java and the `lz4` command store it. */
+/** Implements the LZ4 block format, and the four containers that lz4-java and the `lz4` command use. */
 
 import { ByteInput, ByteOutput, magicBytes, piecesOf } from '../byte-streams.ts';
 import type { Codec, Wrap } from '../codec.ts';
@@ -7,7 +7,7 @@ import { xxh32 } from './hashes.ts';
 import { isSkippableFrame, unwrapFrames } from './skippable-frames.ts';
 import { MATCH_BYTES_MIN, findSequences } from './matches.ts';
 
-/** Half a token that says: the length goes on in the next bytes. */
+/** A token nibble with this value means that the length continues in the following bytes. */
 const MORE = 15;
 
 function unpackBlock(block: Uint8Array, out: ByteOutput): ByteOutput {
@@ -105,7 +105,7 @@ function readFrame(input: ByteInput, out: ByteOutput): Wrap {
   return writingFrame(flags, sizeCode);
 }
 
-/** The frame format: LZ4FrameOutputStream and the `lz4` command. */
+/** The LZ4 frame format, as written by LZ4FrameOutputStream and the `lz4` command. */
 export const lz4: Codec = {
   label: 'lz4',
   kind: 'packing',
@@ -120,7 +120,7 @@ const JAVA_MAGIC = magicBytes('LZ4Block');
 const METHOD = { raw: 0x10, lz4: 0x20 } as const;
 const javaChecksum = (block: Uint8Array): number => (block.length === 0 ? 0 : xxh32(block, 0x9747b28c) & 0xfffffff);
 
-/** @param level blocks have 2 to this power kilobytes */
+/** @param level The block size is 2^level KiB. */
 const writingJava =
   (level: number): Wrap =>
   (inner) => {
@@ -133,7 +133,7 @@ const writingJava =
     return out.written();
   };
 
-/** LZ4BlockOutputStream, which ends in an empty block. */
+/** The format of lz4-java's LZ4BlockOutputStream, which ends with an empty block. */
 export const lz4Java: Codec = {
   label: 'lz4-java',
   kind: 'packing',
@@ -157,7 +157,9 @@ export const lz4Java: Codec = {
   wrap: writingJava(6),
 };
 
-/** One block behind its unpacked length: LZ4CompressorWithLength, Python's `lz4.block`. */
+/**
+ * A single block preceded by its uncompressed length, as written by LZ4CompressorWithLength and Python's `lz4.block`.
+ */
 export const lz4Sized: Codec = {
   label: 'lz4-sized',
   kind: 'packing',
@@ -170,7 +172,7 @@ export const lz4Sized: Codec = {
   wrap: (inner) => new ByteOutput().little(inner.length, 4).put(packBlock(inner)).written(),
 };
 
-/** One block alone: `LZ4Compressor.compress`. */
+/** A single block without a header, as written by `LZ4Compressor.compress`. */
 export const lz4Raw: Codec = {
   label: 'lz4-raw',
   kind: 'packing',

@@ -1,8 +1,11 @@
-/** Finds what a block repeats of itself, for the writers of LZ4 and Zstandard. Linear: a few earlier places are tried for each. */
+/**
+ * Finds repeated byte sequences for the LZ4 and Zstandard compressors. It runs in linear time, because only a few
+ * earlier positions are tried for each byte.
+ */
 
 import { viewOf } from '../../base/bytes.ts';
 
-/** Bytes as they are, then a repetition of what came before. */
+/** A run of literal bytes, followed by a copy of `length` bytes from `distance` bytes back. */
 export interface Sequence {
   readonly literals: Uint8Array;
   readonly distance: number;
@@ -12,11 +15,11 @@ export interface Sequence {
 export const MATCH_BYTES_MIN = 4;
 const HASH_BITS = 15;
 const TRIES = 8;
-/** LZ4's readers rely on it: no match begins in the last 12 bytes of a block, or reaches into the last 5. */
+/** LZ4 decoders require that no match starts in the last 12 bytes of a block, or extends into the last 5. */
 const START_MARGIN = 12;
 const END_MARGIN = 5;
 
-/** The block as sequences, and the bytes behind the last. */
+/** Splits a block into sequences. `rest` holds the literals after the last match. */
 export function findSequences(block: Uint8Array, distanceMax: number): { sequences: Sequence[]; rest: Uint8Array } {
   const view = viewOf(block);
   const latest = new Int32Array(1 << HASH_BITS).fill(-1);

@@ -1,4 +1,4 @@
-/** The frame sequences of Zstandard and LZ4, which share the format of skippable frames (RFC 8878, 3.1.2). */
+/** Reads the frame sequences of Zstandard and LZ4, which share the format of skippable frames (RFC 8878, 3.1.2). */
 
 import { ByteInput, ByteOutput, hasMagic, magicBytes } from '../byte-streams.ts';
 import type { Unwrapped, Wrap } from '../codec.ts';
@@ -13,10 +13,10 @@ export const isSkippableFrame = (bytes: Uint8Array, at = 0): boolean =>
   (bytes[at] ?? 0) >> 4 === 5 && hasMagic(bytes, MAGIC_TAIL, at + 1);
 
 /**
- * Reads data frames and skippable frames. The data is written back as one frame, in the place of the first data frame.
- * Skippable frames are kept, except for indexes of the old data frames, which an edit makes wrong.
+ * Reads data frames and skippable frames. The data is written back as one frame, at the position of the first data
+ * frame. Skippable frames are kept, except for indexes of the old data frames, which an edit would invalidate.
  *
- * @param readFrame reads one data frame and returns a function that writes a frame with the same options
+ * @param readFrame Reads one data frame, and returns a function that writes a frame with the same options.
  */
 export function unwrapFrames(
   outer: Uint8Array,

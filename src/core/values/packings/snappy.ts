@@ -1,4 +1,4 @@
-/** The three ways in which snappy-java stores Snappy's blocks. */
+/** Codecs for the three formats in which snappy-java stores Snappy blocks. */
 
 import { SNAPPY_BLOCK_BYTES_MAX, SnappyError, snappyPack, snappyUnpack } from '../../base/snappy.ts';
 import { ByteInput, ByteOutput, magicBytes, piecesOf } from '../byte-streams.ts';
@@ -6,7 +6,7 @@ import type { Codec } from '../codec.ts';
 import { ValueError, wellFormed } from '../value-error.ts';
 import { maskedCrc32c } from './hashes.ts';
 
-/** Three bytes repeat 64 at most. */
+/** A 3-byte copy instruction produces at most 64 bytes. */
 const RATIO_MAX = 22;
 const STREAM_BLOCK_BYTES = 32 * 1024;
 
@@ -21,7 +21,10 @@ function unpackBlock(block: Uint8Array, out: ByteOutput): ByteOutput {
   }
 }
 
-/** A block of any size is its length, and then small blocks without theirs. */
+/**
+ * Compresses input of any size. The result is the total length, followed by small compressed blocks without their own
+ * length prefixes.
+ */
 function packBlock(inner: Uint8Array): Uint8Array {
   const out = new ByteOutput();
   let length = inner.length;
@@ -34,7 +37,7 @@ function packBlock(inner: Uint8Array): Uint8Array {
   return out.written();
 }
 
-/** One block: `Snappy.compress`. */
+/** A single block, as written by `Snappy.compress`. */
 export const snappy: Codec = {
   label: 'snappy',
   kind: 'packing',
@@ -45,7 +48,7 @@ export const snappy: Codec = {
 
 const JAVA_HEADER = magicBytes('\x82SNAPPY\0\0\0\0\x01\0\0\0\x01');
 
-/** SnappyOutputStream. */
+/** The format of snappy-java's SnappyOutputStream. */
 export const snappyJava: Codec = {
   label: 'snappy-java',
   kind: 'packing',
@@ -69,7 +72,7 @@ const FRAMED_MAGIC = magicBytes('\xff\x06\0\0sNaPpY');
 /** Skippable chunks survive an edit, except for padding and S2's index, which describe the old chunks. */
 const CHUNK = { packed: 0, plain: 1, firstSkippable: 0x80, index: 0x99, padding: 0xfe } as const;
 
-/** The framing format: SnappyFramedOutputStream, and Go's writer. */
+/** The Snappy framing format, as written by SnappyFramedOutputStream and Go's writer. */
 export const snappyFramed: Codec = {
   label: 'snappy-framed',
   kind: 'packing',

@@ -1,4 +1,7 @@
-/** Objects of Java's own library as people think of them: a map as its entries, not as its load factor. */
+/**
+ * Simplifies objects from Java's standard library for display. For example, a map shows its entries instead of its load
+ * factor.
+ */
 
 import { viewOf } from '../../base/bytes.ts';
 import { javaUtfAt } from './java-utf.ts';
@@ -8,7 +11,9 @@ const BOXED = /^java\.lang\.(Boolean|Byte|Character|Double|Float|Integer|Long|Sh
 const MAP = /^java\.util\.(HashMap|LinkedHashMap|TreeMap|EnumMap|Hashtable|Properties|concurrent\.ConcurrentHashMap)$/;
 const COLLECTION =
   /^java\.util\.(ArrayList|LinkedList|ArrayDeque|HashSet|LinkedHashSet|TreeSet|concurrent\.CopyOnWriteArrayList)$/;
-/** `List.of`, `Set.of` and `Map.of` are written as this class, with a tag for which. */
+/**
+ * `List.of`, `Set.of` and `Map.of` are all serialized as this class, with a tag that identifies the collection type.
+ */
 const IMMUTABLE = 'java.util.CollSer';
 const IMMUTABLE_MAP_TAG = 3;
 const INTERNALS = [
@@ -23,16 +28,20 @@ const INTERNALS = [
   'tag',
 ];
 
-/** A block of primitives has no types; one that is a string, as Flink writes its leader's address, is shown so. */
+/**
+ * Block data has no type information. A block that is exactly one string, such as Flink's leader address, is shown as
+ * that string.
+ */
 export function blockOf(block: Uint8Array): Datum {
   const found = javaUtfAt(block);
   return found?.end === block.length && found.text !== '' ? found.text : block;
 }
 
 /**
- * What to show for an object. Its members are changed in place, since references have them already.
+ * Returns the display form of a Java object. `members` is modified in place, because references may already point to
+ * it.
  *
- * @param objects those that its class wrote behind its fields
+ * @param objects The objects that the class wrote after its fields.
  */
 export function simplified(className: string, members: Map<string, Datum>, objects: Datum[]): Datum {
   const showing = (name: string, datum: Datum): Datum => {
@@ -45,7 +54,7 @@ export function simplified(className: string, members: Map<string, Datum>, objec
   if (className === 'java.util.Date' && Array.isArray(data) && data[0] instanceof Uint8Array && data[0].length === 8) {
     return showing('time', viewOf(data[0]).getBigInt64(0));
   }
-  // A ConcurrentHashMap ends in two nulls, and a TreeSet begins with its comparator.
+  // A serialized ConcurrentHashMap ends with two nulls, and a TreeSet starts with its comparator.
   if (MAP.test(className) || (className === IMMUTABLE && members.get('tag') === IMMUTABLE_MAP_TAG)) {
     return showing('entries', mapOf(className.endsWith('ConcurrentHashMap') ? objects.slice(0, -2) : objects));
   }

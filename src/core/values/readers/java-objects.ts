@@ -1,6 +1,6 @@
 /**
- * What `ObjectOutputStream` writes: class names and fields, by the grammar of the stream alone, with the names of
- * `ObjectStreamConstants`. No class is needed, and nothing is run.
+ * Decodes the output of Java's `ObjectOutputStream` into class names and fields. It relies only on the stream grammar,
+ * so it needs no classes and runs no code. The constants are named after `ObjectStreamConstants`.
  */
 
 import { ByteInput, hasMagic, magicBytes } from '../byte-streams.ts';
@@ -33,17 +33,17 @@ interface JavaClass {
   readonly name: string;
   readonly flags: number;
   readonly fields: readonly { readonly type: string; readonly name: string }[];
-  /** The topmost first. */
+  /** The superclasses, starting with the most general. */
   readonly ancestors: readonly JavaClass[];
 }
 
-/** What a later reference stands for. */
+/** The target of a later back-reference in the stream. */
 interface Handle {
   datum: Datum;
   described?: JavaClass;
 }
 
-/** What is written beside the fields: objects, and blocks of primitives. */
+/** Data that a class writes in addition to its fields: an object, or a block of primitives. */
 type Content = { readonly block: Uint8Array } | { readonly datum: Datum };
 
 const shown = (content: Content): Datum => ('block' in content ? blockOf(content.block) : content.datum);
@@ -107,7 +107,9 @@ class ObjectStream {
     }
   }
 
-  /** Objects may refer to each other in a ring: one that was written before is named, not repeated. */
+  /**
+   * Objects may form cycles, so a reference to an earlier object is shown as `@ref` instead of repeating the object.
+   */
   #reference(): Datum {
     const id = this.#input.big(4) - BASE_WIRE_HANDLE;
     const datum = this.#handles[id]?.datum;
@@ -169,7 +171,7 @@ class ObjectStream {
     else if (tag === TC.array) handle.datum = this.#array(described.name[1] ?? '', depth);
     else handle.datum = this.#members(described, members, depth);
     const { datum } = handle;
-    // Lists within lists that are repeated would have no bound in depth.
+    // Do not expand later references to a nested array, because that could nest without limit.
     if (Array.isArray(datum) && datum.some((item) => item instanceof Map || Array.isArray(item)))
       handle.datum = members;
     return datum;
@@ -224,7 +226,7 @@ class ObjectStream {
   }
 }
 
-/** An object has its class under `@class`, and what its own `writeObject` added under `@data`. */
+/** Each object shows its class under `@class`, and any data from its own `writeObject` under `@data`. */
 export const javaObjects: Reader = {
   label: 'Java Serializable',
   hasMagic: (bytes) => hasMagic(bytes, STREAM_MAGIC),

@@ -1,11 +1,19 @@
-/** Strings of `DataOutput.writeUTF`: two bytes of length, then UTF-16 units of one to three bytes each ("modified UTF-8"). */
+/**
+ * Decodes strings written by `DataOutput.writeUTF`: a 2-byte length, followed by one to three bytes per UTF-16 code
+ * unit ("modified UTF-8").
+ */
 
 import { ByteInput } from '../byte-streams.ts';
 import { hasControls } from '../charsets/unicode.ts';
 import { orNull, wellFormed } from '../value-error.ts';
 import type { Reader } from './reader.ts';
 
-/** Reads one string. @param lengthBytes 8 for the long strings of object streams @throws ValueError */
+/**
+ * Reads one string.
+ *
+ * @param lengthBytes The size of the length prefix, which is 8 for the long strings of object streams.
+ * @throws ValueError if the string is malformed.
+ */
 export function readJavaUtf(from: ByteInput, lengthBytes = 2): string {
   const input = new ByteInput(from.take(from.big(lengthBytes)));
   const sixBits = (): number => {
@@ -26,13 +34,13 @@ export function readJavaUtf(from: ByteInput, lengthBytes = 2): string {
   return text;
 }
 
-/** The string at a place, and where it ends; null when there is none. */
+/** Returns the string at an offset and the offset after it. Returns null if there is no valid string. */
 export function javaUtfAt(bytes: Uint8Array, at = 0): { readonly text: string; readonly end: number } | null {
   const input = new ByteInput(bytes, at);
   return orNull(() => ({ text: readJavaUtf(input), end: input.at }));
 }
 
-/** One string, or several behind each other. */
+/** Decodes a value that consists of one or more consecutive strings. */
 export const javaUtf: Reader = {
   label: 'Java UTF',
   mayBe(bytes) {

@@ -1,4 +1,7 @@
-/** MessagePack, with keys of any type and in their order, which a library that makes objects of maps does not keep. */
+/**
+ * Decodes MessagePack. It preserves the type and order of map keys, which libraries that convert maps to objects would
+ * lose.
+ */
 
 import { ByteInput } from '../byte-streams.ts';
 import { strictUtf8 } from '../charsets/unicode.ts';
@@ -9,7 +12,7 @@ const TIMESTAMP = -1;
 
 const unsigned = (bytes: Uint8Array): bigint => bytes.reduce((value, byte) => (value << 8n) | BigInt(byte), 0n);
 const signed = (bytes: Uint8Array): bigint => BigInt.asIntN(8 * bytes.length, unsigned(bytes));
-/** Older writers have one type for strings and bytes. */
+/** Older encoders use the same type for strings and binary data. */
 const stringOf = (bytes: Uint8Array): Datum => strictUtf8(bytes) ?? bytes;
 
 function readItems(input: ByteInput, count: number, depth: number): Datum[] {
@@ -36,7 +39,7 @@ function readExtension(input: ByteInput, length: number): Datum {
   ]);
 }
 
-/** By the ranges of the first byte, in the order of the specification's table. */
+/** Dispatches on the range of the first byte, in the order of the table in the specification. */
 function readItem(input: ByteInput, depth: number): Datum {
   const tag = input.byte();
   wellFormed(tag !== 0xc1);
@@ -56,7 +59,7 @@ function readItem(input: ByteInput, depth: number): Datum {
   return tag <= 0xdf ? mapOf(readItems(input, 2 * input.big(2 << (tag - 0xde)), depth)) : tag - 0x100;
 }
 
-/** Recognised where the whole value is one map or list. */
+/** The format is detected automatically only if the whole value is one map or array. */
 export const messagePack: Reader = {
   label: 'MessagePack',
   mayBe: ([tag = 0]) => (tag > 0x80 && tag <= 0x9f) || (tag >= 0xdc && tag <= 0xdf),

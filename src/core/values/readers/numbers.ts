@@ -1,4 +1,6 @@
-/** Four or eight bytes as one signed number: Java's `int` and `long`, as Curator's counters are kept. */
+/**
+ * Decodes a value of four or eight bytes as a signed integer (Java's `int` or `long`), as Curator stores its counters.
+ */
 
 import { viewOf } from '../../base/bytes.ts';
 import { wellFormed } from '../value-error.ts';
@@ -11,12 +13,15 @@ function numberOf(bytes: Uint8Array, lowestFirst: boolean): number | bigint {
   return bytes.length === 4 ? viewOf(bytes).getInt32(0, lowestFirst) : viewOf(bytes).getBigInt64(0, lowestFirst);
 }
 
-/** Any such bytes are a number: it is taken for one unasked where it is small for its width, as counts and times are. */
+/**
+ * Any four or eight bytes are a valid integer. So the format is detected automatically only if the number is small for
+ * its width, as counters and timestamps are.
+ */
 export const bigEndian: Reader = {
   label: 'int/long',
   mayBe: (bytes) => hasWidth(bytes) && (bytes[0] === 0 || (bytes[0] === 0xff && bytes[1] === 0xff)),
   read: (bytes) => numberOf(bytes, false),
 };
 
-/** As C and .NET write them. */
+/** Reads the byte order that C and .NET programs usually write. */
 export const littleEndian: Reader = { label: 'int/long LE', read: (bytes) => numberOf(bytes, true) };

@@ -1,4 +1,4 @@
-/** Protocol Buffers without a schema: fields by their numbers, as `protoc --decode_raw` shows them. */
+/** Decodes Protocol Buffers without a schema. Fields are shown by number, like `protoc --decode_raw` does. */
 
 import { viewOf } from '../../base/bytes.ts';
 import { ByteInput, hasMagic, magicBytes } from '../byte-streams.ts';
@@ -6,14 +6,14 @@ import { plainText } from '../charsets/unicode.ts';
 import { orNull, wellFormed } from '../value-error.ts';
 import { NESTING_MAX, shortFloat, type Datum, type Reader } from './reader.ts';
 
-/** A field as the wire has it. Numbers are unsigned. */
+/** A field in its wire representation. Numeric values are unsigned. */
 export type ProtobufField =
   | { readonly number: number; readonly type: 'varint' | 'fixed32' | 'fixed64'; readonly value: bigint }
   | { readonly number: number; readonly type: 'bytes'; readonly value: Uint8Array };
 
 const PBUF = magicBytes('PBUF');
 const FIELD_NUMBER_MAX = 2 ** 29 - 1;
-/** Schemas count from 1; chance does not. */
+/** Real schemas use low field numbers, so a higher number suggests that the bytes are not protobuf. */
 const USUAL_FIELD_NUMBER_MAX = 2047;
 
 function readField(input: ByteInput): ProtobufField | null {
@@ -34,7 +34,10 @@ function readField(input: ByteInput): ProtobufField | null {
   }
 }
 
-/** The fields of one message in their order; null when the bytes are none, or have proto2's groups. */
+/**
+ * Returns the fields of one message in wire order. Returns null if the bytes are not a valid message, or contain proto2
+ * groups.
+ */
 export function protobufFields(bytes: Uint8Array): ProtobufField[] | null {
   return orNull(() => {
     const fields: ProtobufField[] = [];
@@ -47,13 +50,16 @@ export function protobufFields(bytes: Uint8Array): ProtobufField[] | null {
   });
 }
 
-/** The message behind `PBUF`, before which HBase puts FF, a length and the writer's name; null without that mark. */
+/**
+ * Returns the message that follows the `PBUF` marker, or null if there is no marker. HBase may precede the marker with
+ * 0xFF, a length and the writer's name.
+ */
 export function behindPbuf(bytes: Uint8Array): Uint8Array | null {
   const at = bytes[0] === 0xff && bytes.length > 5 ? 5 + viewOf(bytes).getUint32(1) : 0;
   return hasMagic(bytes, PBUF, at) ? bytes.subarray(at + PBUF.length) : null;
 }
 
-/** The fields where they are as libraries write them: low numbers, in order. */
+/** Returns the fields only if they look like real library output, with low field numbers in ascending order. */
 function usualFields(bytes: Uint8Array): ProtobufField[] | null {
   const fields = protobufFields(bytes) ?? [];
   const usual = fields.every(
@@ -62,7 +68,7 @@ function usualFields(bytes: Uint8Array): ProtobufField[] | null {
   return usual && fields.length > 0 ? fields : null;
 }
 
-/** The wire does not say which of the two it is. */
+/** Shows a fixed-width field as both an integer and a float, because the wire format does not say which it is. */
 function fixedOf(type: 'fixed32' | 'fixed64', value: bigint): Datum {
   const view = new DataView(new ArrayBuffer(8));
   view.setBigUint64(0, value);
@@ -76,7 +82,7 @@ function datumOf(field: ProtobufField, depth: number): Datum {
   if (field.type === 'varint') return BigInt.asIntN(64, field.value);
   if (field.type !== 'bytes') return fixedOf(field.type, field.value);
   const text = plainText(field.value);
-  // A line feed is also the tag of a first field that is a string.
+  // A leading line feed (0x0A) is also the tag of a length-delimited field 1, so such a value may be a nested message.
   if (text !== null && !text.startsWith('\n')) return text;
   const fields = depth < NESTING_MAX ? usualFields(field.value) : null;
   return fields === null ? (text ?? field.value) : messageOf(fields, depth + 1);
@@ -94,7 +100,7 @@ function messageOf(fields: readonly ProtobufField[], depth: number): Datum {
   return message;
 }
 
-/** A field that is repeated is a list. */
+/** A repeated field is shown as an array. */
 export const protobuf: Reader = {
   label: 'protobuf',
   hasMagic: (bytes) => behindPbuf(bytes) !== null,

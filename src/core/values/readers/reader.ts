@@ -1,28 +1,31 @@
-/** What a reader has to bring for its row in readers.ts, and how its result is written. */
+/** Defines the interface of a binary format reader, and formats its result as JSON. */
 
 import { toHex } from '../../base/bytes.ts';
 import { ValueError } from '../value-error.ts';
 
-/** JSON's values, with 64-bit numbers, bytes, and members in their order. */
+/** A JSON value, extended with 64-bit integers, byte arrays and ordered maps. */
 export type Datum = null | boolean | number | bigint | string | Uint8Array | Datum[] | Map<string, Datum>;
 
 export interface Reader {
-  /** The same in every language. */
+  /** The display name, which is not translated. */
   readonly label: string;
-  /** Whether the bytes say that they are of this format. */
+  /** Whether the bytes carry this format's magic number. */
   readonly hasMagic?: (bytes: Uint8Array) => boolean;
-  /** Whether it is worth a try. With neither, it is only chosen by hand. */
+  /**
+   * Whether the bytes might be in this format. A reader without this and without `hasMagic` is used only if the user
+   * selects it.
+   */
   readonly mayBe?: (bytes: Uint8Array) => boolean;
-  /** @throws ValueError unless all the bytes are of this format */
+  /** @throws ValueError unless the whole input is valid in this format. */
   readonly read: (bytes: Uint8Array) => Datum;
 }
 
-/** How deep readers follow what is nested. */
+/** The maximum nesting depth that readers decode. */
 export const NESTING_MAX = 100;
-/** A Java stream may refer to one long string many times. */
+/** The output needs its own limit, because a small Java stream may refer to one long string many times. */
 const TEXT_UNITS_MAX = 16 * 1024 * 1024;
 
-/** A 32-bit float with no more digits than it has: 0.1, not 0.10000000149011612. */
+/** Returns the shortest decimal that represents a 32-bit float, such as 0.1 instead of 0.10000000149011612. */
 export const shortFloat = (value: number): number =>
   [6, 7, 8, 9].map((digits) => Number(value.toPrecision(digits))).find((short) => Math.fround(short) === value) ??
   value;
@@ -33,7 +36,11 @@ function scalarJson(datum: Exclude<Datum, Datum[] | Map<string, Datum>>): string
   return typeof datum === 'string' ? JSON.stringify(datum) : String(datum);
 }
 
-/** JSON with two spaces of indent; bytes as `"0x…"`. @throws ValueError when it gets too long */
+/**
+ * Formats a datum as JSON with an indent of two spaces. Bytes are written as `"0x…"`.
+ *
+ * @throws ValueError if the output is too long.
+ */
 export function jsonOf(root: Datum): string {
   let text = '';
   function write(datum: Datum, margin: string): void {
@@ -56,7 +63,9 @@ export function jsonOf(root: Datum): string {
   return text;
 }
 
-/** Keys and values in turn: as an object where the keys are different names or numbers, else as a list of pairs. */
+/**
+ * Converts alternating keys and values to a map. If the keys are not distinct scalars, returns a list of pairs instead.
+ */
 export function mapOf(items: readonly Datum[]): Datum {
   const pairs = Array.from({ length: items.length >> 1 }, (_, at) => items.slice(2 * at, 2 * at + 2) as [Datum, Datum]);
   const members = new Map(

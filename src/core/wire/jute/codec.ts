@@ -1,15 +1,15 @@
-/** Records as data: one description reads and writes a value, and gives its type. */
+/** Declarative codecs for Jute records. One definition provides the reader, the writer and the TypeScript type. */
 
 import { WireError } from '../../model/errors.ts';
 import type { JuteReader } from './jute-reader.ts';
 import type { JuteWriter } from './jute-writer.ts';
 
-/** Both directions of one type. */
+/** Reads and writes values of one type in Jute's binary format. */
 export interface Codec<T> {
   readonly name: string;
-  /** The fewest bytes that a value takes on the wire. */
+  /** The minimum encoded size of a value. */
   readonly bytesMin: number;
-  /** @throws WireError when the bytes are no such value */
+  /** @throws WireError if the bytes are not a valid value. */
   read(reader: JuteReader): T;
   write(writer: JuteWriter, value: T): void;
 }
@@ -38,7 +38,7 @@ export const bool: Codec<boolean> = {
   write: (w, v) => w.bool(v),
 };
 
-/** Bytes or null. */
+/** A nullable byte array. */
 export const buffer: Codec<Uint8Array | null> = {
   name: 'buffer',
   bytesMin: 4,
@@ -46,7 +46,7 @@ export const buffer: Codec<Uint8Array | null> = {
   write: (w, v) => w.buffer(v),
 };
 
-/** Text or null. */
+/** A nullable string. */
 export const nullableUstring: Codec<string | null> = {
   name: 'ustring?',
   bytesMin: 4,
@@ -54,7 +54,7 @@ export const nullableUstring: Codec<string | null> = {
   write: (w, v) => w.ustring(v),
 };
 
-/** Text; a null on the wire is refused. */
+/** A string that must not be null on the wire. */
 export const ustring: Codec<string> = {
   name: 'ustring',
   bytesMin: 4,
@@ -66,7 +66,7 @@ export const ustring: Codec<string> = {
   write: (w, v) => w.ustring(v),
 };
 
-/** Text in which a null on the wire means the same as the empty one: kazoo writes every empty text as null. */
+/** A string for which null is read as the empty string, because kazoo writes every empty string as null. */
 export const lenientUstring: Codec<string> = {
   name: 'ustring',
   bytesMin: 4,
@@ -74,7 +74,7 @@ export const lenientUstring: Codec<string> = {
   write: (w, v) => w.ustring(v),
 };
 
-/** A vector or null. */
+/** Defines the codec of a nullable vector. */
 export function nullableVector<T>(element: Codec<T>): Codec<T[] | null> {
   return {
     name: `vector<${element.name}>?`,
@@ -97,7 +97,7 @@ export function nullableVector<T>(element: Codec<T>): Codec<T[] | null> {
   };
 }
 
-/** A vector; a null on the wire is read as an empty one. */
+/** Defines the codec of a vector. A null on the wire is read as an empty vector. */
 export function vector<T>(element: Codec<T>): Codec<readonly T[]> {
   const inner = nullableVector(element);
   return {
@@ -111,7 +111,7 @@ export function vector<T>(element: Codec<T>): Codec<readonly T[]> {
   };
 }
 
-/** The same as `vector(ustring)`, read more quickly: a node may have a million children. */
+/** A vector of strings with a faster reader, because a znode may have a million children. */
 export const ustrings: Codec<readonly string[]> = {
   ...vector(ustring),
   read(r) {
@@ -124,7 +124,7 @@ export const ustrings: Codec<readonly string[]> = {
 type Fields = Readonly<Record<string, Codec<unknown>>>;
 export type RecordOf<F> = { readonly [K in keyof F]: Infer<F[K]> };
 
-/** A record: its fields in the order in which they are written here. */
+/** Defines the codec of a record. The fields are encoded in the order in which they are listed. */
 export function record<const F extends Readonly<Record<string, unknown>>>(name: string, fields: F): Codec<RecordOf<F>> {
   const entries = Object.entries(fields as Fields).map(([key, codec]) => ({ key, codec }));
   const bytesMin = entries.reduce((sum, { codec }) => sum + codec.bytesMin, 0);
@@ -142,7 +142,7 @@ export function record<const F extends Readonly<Record<string, unknown>>>(name: 
   };
 }
 
-/** A record with no fields. */
+/** A record without fields. */
 export const nothing: Codec<null> = {
   name: 'nothing',
   bytesMin: 0,

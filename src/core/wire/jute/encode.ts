@@ -1,11 +1,10 @@
-/** Whole values to and from byte arrays. */
+/** Converts single values to and from byte arrays with a Jute codec. */
 
 import { WireError } from '../../model/errors.ts';
 import type { Codec } from './codec.ts';
 import { JuteReader } from './jute-reader.ts';
 import { JuteWriter } from './jute-writer.ts';
 
-/** The bytes of one value. */
 export function encode<T>(codec: Codec<T>, value: T): Uint8Array {
   const writer = new JuteWriter();
   codec.write(writer, value);
@@ -13,9 +12,9 @@ export function encode<T>(codec: Codec<T>, value: T): Uint8Array {
 }
 
 /**
- * The value of exactly these bytes.
+ * Decodes a value that must occupy the whole array.
  *
- * @throws WireError when they are no such value, or when bytes are left over
+ * @throws WireError if the bytes are invalid or if bytes are left over.
  */
 export function decode<T>(codec: Codec<T>, bytes: Uint8Array): T {
   const reader = new JuteReader(bytes);

@@ -1,11 +1,14 @@
-/** Bytes to values in Jute's encoding (BinaryInputArchive). Every length is checked before it is believed. */
+/** Decodes Jute's binary format (BinaryInputArchive). Every length is validated before it is used. */
 
 import { decodeUtf8 } from '../../base/text.ts';
 import { WireError } from '../../model/errors.ts';
 
-/** The bytes end before the value does. Where they are a part of a stream, that is no fault: more may come. */
+/**
+ * Thrown when the input ends in the middle of a value. When reading from a stream, this only means that more data is
+ * needed.
+ */
 export class TruncatedError extends WireError {
-  /** The value is not whole before at least so many more bytes are there. */
+  /** The minimum number of additional bytes that the value needs. */
   readonly missing: number;
 
   constructor(message: string, missing: number) {
@@ -16,12 +19,15 @@ export class TruncatedError extends WireError {
 
 const longView = new DataView(new ArrayBuffer(8));
 
-/** Texts of a vector are decoded so many bytes at a time. One that is kept may keep its whole run in memory. */
+/**
+ * The strings of a vector are decoded in runs of up to this many bytes. A retained string may keep its whole run in
+ * memory.
+ */
 const RUN_BYTES = 1_024;
-/** Up to here, the four bytes of a length are ASCII themselves. */
+/** Up to this length, all four bytes of a length prefix are valid ASCII. */
 const ASCII_MAX = 0x7f;
 
-/** Making a DataView for each reader would cost more than most records take to read. */
+/** Reads a big-endian int without a DataView, because creating one costs more than decoding most records. */
 const intAt = (bytes: Uint8Array, at: number): number =>
   ((bytes[at] as number) << 24) |
   ((bytes[at + 1] as number) << 16) |
@@ -37,7 +43,7 @@ export class JuteReader {
     this.#at = offset;
   }
 
-  /** Where the next value begins. */
+  /** The offset of the next value. */
   get offset(): number {
     return this.#at;
   }
@@ -46,12 +52,12 @@ export class JuteReader {
     return this.#bytes.length - this.#at;
   }
 
-  /** @throws TruncatedError when fewer bytes are left than the value needs; so do all readers below */
+  /** @throws TruncatedError if not enough bytes are left. The same applies to all other read methods. */
   byte(): number {
     return ((this.#bytes[this.#take(1, 'byte')] as number) << 24) >> 24;
   }
 
-  /** Any byte but zero is true, as Java reads it. */
+  /** As in Java, any non-zero byte is true. */
   bool(): boolean {
     return this.#bytes[this.#take(1, 'boolean')] !== 0;
   }
@@ -67,7 +73,7 @@ export class JuteReader {
     return longView.getBigInt64(0);
   }
 
-  /** A view of the bytes, not a copy; null for length -1. */
+  /** Returns a view of the bytes without copying them, or null for length -1. */
   buffer(): Uint8Array | null {
     const length = this.int();
     if (length === -1) return null;
@@ -85,11 +91,12 @@ export class JuteReader {
   }
 
   /**
-   * Reads a run of short texts that stand one behind the other. They are decoded in one go, lengths and all, and cut
-   * apart: several times as quick as one by one.
+   * Reads a run of consecutive short strings. It decodes the whole run at once, including the length prefixes, and then
+   * slices it, which is several times faster than decoding each string.
    *
-   * @param into filled from the index `from` on, at most to its end
-   * @returns the index behind the last; `from` where the next text is long, null or cut off, and so is for `ustring`
+   * @param into The array to fill, starting at index `from`.
+   * @returns The index after the last string read. It equals `from` if the next string is long, null or truncated and
+   *   must be read with `ustring`.
    */
   shortUstrings(into: string[], from: number): number {
     const bytes = this.#bytes;
@@ -103,7 +110,7 @@ export class JuteReader {
       end += 4 + length;
     }
     const run = decodeUtf8(bytes, start, end);
-    // Only where each byte has become one character do the texts stand where their bytes did.
+    // Byte offsets are valid string offsets only if every byte was decoded to one character.
     const aligned = run.length === end - start;
     for (let i = from, at = start; i < behind; i++) {
       const first = at + 4;
@@ -115,10 +122,10 @@ export class JuteReader {
   }
 
   /**
-   * The number of elements of a vector; null for -1. A count that the bytes left cannot hold is refused
-   * before anything is made for it.
+   * Reads a vector's element count, or null for -1. A count that cannot fit in the remaining bytes is rejected before
+   * anything is allocated.
    *
-   * @param elementBytesMin the fewest bytes that one element takes
+   * @param minElementBytes The minimum encoded size of one element.
    */
   count(elementBytesMin = 1): number | null {
     const count = this.int();
@@ -130,23 +137,22 @@ export class JuteReader {
     return count;
   }
 
-  /** The next bytes as they are: a view, not a copy. */
+  /** Returns a view of the next `length` bytes without copying them. */
   raw(length: number): Uint8Array {
     const start = this.#take(length, 'bytes');
     return this.#bytes.subarray(start, start + length);
   }
 
-  /** Everything that is left: a view, not a copy. */
+  /** Returns a view of all remaining bytes without copying them. */
   rest(): Uint8Array {
     return this.raw(this.remaining);
   }
 
-  /** Passes over bytes. */
   skip(length: number): void {
     this.#take(length, 'bytes');
   }
 
-  /** A copy of what was read since `start`, an earlier `offset`. */
+  /** Returns a copy of the bytes that have been read since the offset `start`. */
   copyFrom(start: number): Uint8Array {
     return this.#bytes.slice(start, this.#at);
   }

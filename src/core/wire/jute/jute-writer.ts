@@ -1,9 +1,9 @@
-/** Values to bytes in Jute's encoding: big-endian, lengths in front, -1 for null (BinaryOutputArchive). */
+/** Encodes Jute's binary format: big-endian numbers, length prefixes, and -1 for null (BinaryOutputArchive). */
 
 import { encodeUtf8 } from '../../base/text.ts';
 
 const START_BYTES = 128;
-/** A writer that is used again gives back more memory than this. */
+/** `clear` releases a buffer that has grown beyond this size. */
 const KEPT_BYTES_MAX = 64 * 1024;
 
 export class JuteWriter {
@@ -11,7 +11,7 @@ export class JuteWriter {
   #view: DataView;
   #length = 0;
 
-  /** @param sizeHint bytes to make room for at the start */
+  /** @param sizeHint The initial capacity in bytes. */
   constructor(sizeHint = START_BYTES) {
     this.#bytes = new Uint8Array(Math.max(sizeHint, 16));
     this.#view = new DataView(this.#bytes.buffer);
@@ -57,36 +57,36 @@ export class JuteWriter {
     if (value === null || !this.#ascii(value)) this.buffer(value === null ? null : encodeUtf8(value));
   }
 
-  /** Bytes as they are, with no length in front. */
+  /** Writes the bytes unchanged, without a length prefix. */
   raw(value: Uint8Array): void {
     this.#room(value.length);
     this.#bytes.set(value, this.#length);
     this.#length += value.length;
   }
 
-  /** Overwrites the int at an offset that was written before (frame lengths). */
+  /** Overwrites an int that was written earlier, such as a frame's length prefix. */
   intAt(offset: number, value: number): void {
     this.#view.setInt32(offset, value);
   }
 
-  /** What was written, without a copy; the writer must not be used afterwards. */
+  /** Returns a view of the written bytes without copying them. The view is invalid once the writer is reused. */
   finish(): Uint8Array {
     return this.#bytes.subarray(0, this.#length);
   }
 
-  /** What was written since `start`, an earlier `length`, without a copy; it stays as it is while more is written behind it. */
+  /** Returns a view of the bytes written since the offset `start`. Appending more data does not change it. */
   viewFrom(start: number): Uint8Array {
     return this.#bytes.subarray(start, this.#length);
   }
 
-  /** A copy of what was written; the writer is empty afterwards and may be used again. */
+  /** Returns a copy of the written bytes and clears the writer for reuse. */
   take(): Uint8Array {
     const out = this.#bytes.slice(0, this.#length);
     this.clear();
     return out;
   }
 
-  /** Forgets what was written; the writer may be used again. */
+  /** Empties the writer for reuse. */
   clear(): void {
     this.#length = 0;
     if (this.#bytes.length <= KEPT_BYTES_MAX) return;
@@ -94,7 +94,7 @@ export class JuteWriter {
     this.#view = new DataView(this.#bytes.buffer);
   }
 
-  /** Writes text that is plain ASCII, as paths nearly always are; false, and nothing written, for any other. */
+  /** Fast path for ASCII text, which includes almost all paths. Returns false and writes nothing for other text. */
   #ascii(text: string): boolean {
     this.#room(4 + text.length);
     const bytes = this.#bytes;
@@ -109,7 +109,7 @@ export class JuteWriter {
     return true;
   }
 
-  /** Forgets what was written, to write anew into the same memory: what `finish` gave before is overwritten. */
+  /** Empties the writer but keeps its buffer, so later writes overwrite the view that `finish` returned. */
   reset(): void {
     this.#length = 0;
   }

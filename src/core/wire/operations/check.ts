@@ -1,4 +1,7 @@
-/** check: a version check. Only within a multi: outside one, old servers write it to a log they cannot read. */
+/**
+ * The check operation verifies a znode's version. It is valid only inside a multi, because old servers log a standalone
+ * check and then cannot read their own log.
+ */
 
 import { Perms } from '../../model/acl.ts';
 import { int, record, ustring, type Infer } from '../jute/codec.ts';

@@ -1,4 +1,7 @@
-/** createContainer: a node that the server deletes some time after its last child went (flags 4). */
+/**
+ * The createContainer operation (flags 4) creates a znode that the server deletes some time after its last child is
+ * deleted.
+ */
 
 import { Perms } from '../../model/acl.ts';
 import { operation } from '../operation.ts';

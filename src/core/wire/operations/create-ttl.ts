@@ -1,4 +1,7 @@
-/** createTTL: a node that goes when it has no children and was not set for `ttl` ms (flags 5 and 6). */
+/**
+ * The createTTL operation (flags 5 and 6) creates a znode that is deleted once it has no children and has not been
+ * modified for `ttl` milliseconds.
+ */
 
 import { Perms } from '../../model/acl.ts';
 import { buffer, int, long, nullableVector, record, ustring, type Infer } from '../jute/codec.ts';

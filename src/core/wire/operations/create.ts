@@ -1,11 +1,11 @@
-/** create: makes a node and answers its path. */
+/** The create operation creates a znode and returns its path. */
 
 import { Perms } from '../../model/acl.ts';
 import { buffer, int, nullableVector, record, ustring, type Infer } from '../jute/codec.ts';
 import { operation } from '../operation.ts';
 import { WantedAcl } from '../records/shared.ts';
 
-/** Flags are those of CreateMode. create, create2 and createContainer share the record. */
+/** The request record of create, create2 and createContainer. `flags` is a CreateMode. */
 export const CreateRequest = record('CreateRequest', {
   path: ustring,
   data: buffer,

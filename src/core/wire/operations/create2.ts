@@ -1,4 +1,4 @@
-/** create2: create that answers the Stat as well. */
+/** The create2 operation is like create, but also returns the new znode's stat. */
 
 import { Perms } from '../../model/acl.ts';
 import { record, ustring, type Infer } from '../jute/codec.ts';
@@ -6,7 +6,7 @@ import { operation } from '../operation.ts';
 import { StatRecord } from '../records/shared.ts';
 import { CreateRequest } from './create.ts';
 
-/** The reply of create2, createContainer and createTTL. */
+/** The response record of create2, createContainer and createTTL. */
 export const Create2Response = record('Create2Response', { path: ustring, stat: StatRecord });
 export type Create2Response = Infer<typeof Create2Response>;
 

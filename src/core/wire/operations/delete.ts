@@ -1,4 +1,4 @@
-/** delete: removes a node without children; needs DELETE on its parent. */
+/** The delete operation removes a znode that has no children. It requires DELETE permission on the parent. */
 
 import { Perms } from '../../model/acl.ts';
 import { int, record, ustring, type Infer } from '../jute/codec.ts';

@@ -1,14 +1,17 @@
-/** exists: the Stat of a node; may leave a watch, also where no node is. READ is needed since 3.8.4 / 3.9.2. */
+/**
+ * The exists operation returns a znode's stat. It can set a watch even if the znode is missing. It requires READ
+ * permission since ZooKeeper 3.8.4 and 3.9.2.
+ */
 
 import { bool, record, ustring, type Infer } from '../jute/codec.ts';
 import { operation } from '../operation.ts';
 import { StatRecord } from '../records/shared.ts';
 
-/** A path and whether to leave a watch: exists, getData, getChildren and getChildren2 share it. */
+/** The request record of exists, getData, getChildren and getChildren2: a path and whether to set a watch. */
 export const PathWatchRequest = record('PathWatchRequest', { path: ustring, watch: bool });
 export type PathWatchRequest = Infer<typeof PathWatchRequest>;
 
-/** A lone Stat: the reply of exists, setData and setACL. */
+/** The response record of exists, setData and setACL. */
 export const StatResponse = record('StatResponse', { stat: StatRecord });
 
 export const exists = operation({

@@ -1,11 +1,11 @@
-/** getACL: without ADMIN, digest ids come back masked. */
+/** The getACL operation returns a znode's ACL. Digest ids are masked unless the client has ADMIN permission. */
 
 import { Perms } from '../../model/acl.ts';
 import { record, ustring, vector, type Infer } from '../jute/codec.ts';
 import { operation } from '../operation.ts';
 import { AclRecord, StatRecord } from '../records/shared.ts';
 
-/** A lone path: the request of getACL, sync and getAllChildrenNumber, the reply of sync. */
+/** The request record of getACL, sync and getAllChildrenNumber, and the response record of sync. */
 export const PathRecord = record('PathRecord', { path: ustring });
 export type PathRecord = Infer<typeof PathRecord>;
 

@@ -1,4 +1,7 @@
-/** getChildren and getChildren2: the names of a node's children, unordered; the second with its Stat. */
+/**
+ * The getChildren operation returns the names of a znode's children in no particular order. getChildren2 also returns
+ * the znode's stat.
+ */
 
 import { Perms } from '../../model/acl.ts';
 import { record, ustrings, type Infer } from '../jute/codec.ts';

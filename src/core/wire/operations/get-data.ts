@@ -1,4 +1,4 @@
-/** getData: data and Stat. */
+/** The getData operation returns a znode's data and stat. */
 
 import { Perms } from '../../model/acl.ts';
 import { buffer, record, type Infer } from '../jute/codec.ts';

@@ -1,7 +1,7 @@
 /**
- * multi and multiRead: several operations as one (MultiOperationRecord, MultiResponse). Each part follows a MultiHeader; a header
- * of type -1 with `done` set ends the list. A failed multi has a reply header without error: the parts
- * say what failed.
+ * The multi and multiRead operations combine several operations in one request (MultiOperationRecord, MultiResponse).
+ * Each operation follows a MultiHeader, and a header with type -1 and `done` set ends the list. The reply header of a
+ * failed multi has no error code; the individual results report the failure.
  */
 
 import type { Stat } from '../../model/stat.ts';
@@ -20,7 +20,7 @@ import { getChildren } from './get-children.ts';
 import { getData } from './get-data.ts';
 import { setData, type SetDataRequest } from './set-data.ts';
 
-/** One part of a multi; `type` is the operation's code. */
+/** One operation in a multi. `type` is its opcode. */
 export type MultiOp =
   | { readonly type: 1 | 15 | 19; readonly request: CreateRequest }
   | { readonly type: 21; readonly request: CreateTtlRequest }
@@ -28,10 +28,10 @@ export type MultiOp =
   | { readonly type: 5; readonly request: SetDataRequest }
   | { readonly type: 13; readonly request: CheckVersionRequest };
 
-/** One part of a multiRead. */
+/** One operation in a multiRead. */
 export type MultiReadOp = { readonly type: 4 | 8; readonly request: PathWatchRequest };
 
-/** The result of one part; type -1 is a failure, with 0 for a part that was undone. */
+/** The result of one operation. Type -1 is a failure, and its `err` is 0 for an operation that was rolled back. */
 export type MultiResult =
   | { readonly type: 1; readonly path: string }
   | { readonly type: 15; readonly path: string; readonly stat: Stat }
@@ -86,7 +86,7 @@ const RESULT_PARTS = new Map<number, Codec<unknown>>(
   [create, create2, setData, getData, getChildren].map((op) => [op.code, op.response as unknown as Codec<unknown>]),
 );
 
-/** The results of a multi or multiRead. */
+/** The response record of multi and multiRead. */
 export const MultiResponse: Codec<readonly MultiResult[]> = {
   name: 'MultiResponse',
   bytesMin: 9,

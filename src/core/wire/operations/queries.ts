@@ -1,4 +1,4 @@
-/** Questions about the session and about subtrees: getEphemerals, getAllChildrenNumber, whoAmI. */
+/** The operations that query the session or a subtree: getEphemerals, getAllChildrenNumber and whoAmI. */
 
 import { Perms } from '../../model/acl.ts';
 import { int, lenientUstring, record, ustring, vector } from '../jute/codec.ts';
@@ -8,7 +8,7 @@ import { PathRecord } from './get-acl.ts';
 const GetEphemeralsRequest = record('GetEphemeralsRequest', { prefixPath: lenientUstring });
 const GetEphemeralsResponse = record('GetEphemeralsResponse', { ephemerals: vector(ustring) });
 
-/** This session's own ephemeral nodes under a prefix. */
+/** Lists the session's own ephemeral znodes whose paths start with a prefix. */
 export const getEphemerals = operation({
   name: 'getEphemerals',
   code: 103,
@@ -22,7 +22,7 @@ export const getEphemerals = operation({
 
 const GetAllChildrenNumberResponse = record('GetAllChildrenNumberResponse', { totalNumber: int });
 
-/** The number of all descendants, the node itself not counted. */
+/** Counts all descendants of a znode, excluding the znode itself. */
 export const getAllChildrenNumber = operation({
   name: 'getAllChildrenNumber',
   code: 104,

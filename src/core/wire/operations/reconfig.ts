@@ -1,4 +1,4 @@
-/** reconfig: changes the ensemble's members; answers the new configuration. */
+/** The reconfig operation changes the ensemble's membership and returns the new configuration. */
 
 import { Perms } from '../../model/acl.ts';
 import { long, nullableUstring, record, type Infer } from '../jute/codec.ts';

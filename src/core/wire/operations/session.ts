@@ -1,4 +1,4 @@
-/** Operations about the session itself: ping, close, auth, SASL, and the internal createSession. */
+/** The operations that manage the session: ping, auth, sasl, closeSession and the internal createSession. */
 
 import { buffer, int, record } from '../jute/codec.ts';
 import { operation } from '../operation.ts';
@@ -22,7 +22,7 @@ export const sasl = operation({
   label: 'NA',
 });
 
-/** The reply is a lone header; the server closes the connection after it. */
+/** The reply has no body, and the server closes the connection after sending it. */
 export const closeSession = operation({
   name: 'closeSession',
   code: -11,
@@ -33,7 +33,7 @@ export const closeSession = operation({
   label: 'CLOS',
 });
 
-/** Between servers only; a client that sends it is refused. */
+/** This operation is used only between servers. It is rejected if a client sends it. */
 export const createSession = operation({
   name: 'createSession',
   code: -10,

@@ -1,4 +1,4 @@
-/** setACL: replaces the ACL if the aversion matches (-1: any). */
+/** The setACL operation replaces a znode's ACL if the expected aversion matches. -1 matches any version. */
 
 import { Perms } from '../../model/acl.ts';
 import { int, nullableVector, record, ustring, type Infer } from '../jute/codec.ts';

@@ -1,4 +1,4 @@
-/** setData: replaces the data if the version matches (-1: any). */
+/** The setData operation replaces a znode's data if the expected version matches. -1 matches any version. */
 
 import { Perms } from '../../model/acl.ts';
 import { buffer, int, record, ustring, type Infer } from '../jute/codec.ts';

@@ -1,4 +1,4 @@
-/** sync: brings the connected server up to the leader before the next reads. */
+/** The sync operation makes the connected server catch up with the leader before it answers later reads. */
 
 import { operation } from '../operation.ts';
 import { PathRecord } from './get-acl.ts';

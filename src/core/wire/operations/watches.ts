@@ -1,10 +1,10 @@
-/** Watches set, checked, removed, and registered again after a reconnect. */
+/** The operations that add, check and remove watches, and that register them again after a reconnect. */
 
 import { int, long, record, ustring, vector, type Infer } from '../jute/codec.ts';
 import { operation } from '../operation.ts';
 import { ErrorResponse } from '../records/headers.ts';
 
-/** The type is a WatcherType. */
+/** The `type` field is a WatcherType. */
 const WatchesRequest = record('CheckWatchesRequest', { path: ustring, type: int });
 
 export const checkWatches = operation({
@@ -68,10 +68,10 @@ export const setWatches2 = operation({
   label: 'STW2',
 });
 
-/** The mode is an AddWatchMode. */
+/** The `mode` field is an AddWatchMode. */
 const AddWatchRequest = record('AddWatchRequest', { path: ustring, mode: int });
 
-/** The only operation that answers an ErrorResponse (of 0) when it succeeds. */
+/** This is the only operation whose successful reply is an ErrorResponse, with the code 0. */
 export const addWatch = operation({
   name: 'addWatch',
   code: 106,

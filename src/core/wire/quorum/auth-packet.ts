@@ -1,7 +1,6 @@
 /**
- * QuorumAuthPacket {long magic, int status, buffer token}: how members prove who they are, before anything else on the
- * leader port and behind the greeting on the election port (QuorumAuth, zookeeper.jute). It comes without a
- * length in front.
+ * QuorumAuthPacket {long magic, int status, buffer token} authenticates ensemble members (QuorumAuth, zookeeper.jute).
+ * It has no length prefix. It comes first on the quorum port, and after the initial message on the election port.
  */
 
 import { NO_BYTES, concatBytes } from '../../base/bytes.ts';
@@ -18,13 +17,13 @@ export interface AuthPacket {
 }
 
 /**
- * QUORUM_AUTH_MAGIC_NUMBER. In the source it is -0xa0dbcafecafe1234, which 64 bits make a positive number of. Neither a
- * packet of the leader port nor an election message begins so.
+ * QUORUM_AUTH_MAGIC_NUMBER. Apache's source writes it as -0xa0dbcafecafe1234, which is this positive value in 64 bits.
+ * No quorum packet or election message starts with it.
  */
 const MAGIC = 0x5f24_3501_3501_edccn;
 const MAGIC_BYTES = 8;
 const HEAD_BYTES = 16;
-/** More than any token of DIGEST-MD5. */
+/** This limit is larger than any DIGEST-MD5 token. */
 const TOKEN_BYTES_MAX = 16 * 1024;
 
 export function encodeAuthPacket({ status, token }: AuthPacket): Uint8Array {
@@ -35,7 +34,10 @@ export function encodeAuthPacket({ status, token }: AuthPacket): Uint8Array {
   return writer.finish();
 }
 
-/** Cuts packets out of the chunks of a socket, one by one: what follows the last of them is something else. */
+/**
+ * Reads auth packets from a byte stream one at a time, because the bytes after the last packet belong to another
+ * protocol.
+ */
 export class AuthPacketReader {
   #bytes: Uint8Array = NO_BYTES;
 
@@ -43,15 +45,18 @@ export class AuthPacketReader {
     this.#bytes = this.#bytes.length === 0 ? chunk : concatBytes([this.#bytes, chunk]);
   }
 
-  /** Whether such a packet begins here; null when that cannot be said yet (QuorumAuth.nextPacketIsAuth). */
+  /**
+   * Returns whether the buffered bytes start an auth packet, or null if more bytes are needed
+   * (QuorumAuth.nextPacketIsAuth).
+   */
   begins(): boolean | null {
     return this.#bytes.length < MAGIC_BYTES ? null : new JuteReader(this.#bytes).long() === MAGIC;
   }
 
   /**
-   * The next packet; null when more is needed.
+   * Returns the next packet, or null if more bytes are needed.
    *
-   * @throws QuorumWireError AuthPacket
+   * @throws QuorumWireError (AuthPacket) if the packet is invalid.
    */
   next(): AuthPacket | null {
     if (this.#bytes.length < HEAD_BYTES) return null;
@@ -69,7 +74,7 @@ export class AuthPacketReader {
     return { status, token };
   }
 
-  /** What has come and was not taken. */
+  /** Returns the buffered bytes that have not been consumed. */
   rest(): Uint8Array {
     return this.#bytes;
   }

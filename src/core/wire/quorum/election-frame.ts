@@ -1,29 +1,31 @@
-/** The frames of an election connection after its greeting: int length (1 to 524288) and a notification (QuorumCnxManager). */
+/**
+ * The frames that follow the initial message on an election connection: a length from 1 to 524288, then a notification
+ * (QuorumCnxManager).
+ */
 
 import { FrameDecoder, encodeFrame, rawPart } from '../framing.ts';
 import { WireError } from '../../model/errors.ts';
 import { QuorumWireError } from './quorum-wire-error.ts';
 
-/** QuorumCnxManager.PACKETMAXSIZE */
+/** This limit is the same as QuorumCnxManager.PACKETMAXSIZE. */
 const ELECTION_FRAME_BYTES_MAX = 512 * 1024;
 
-/** A frame around a payload. */
 export function electionFrame(payload: Uint8Array): Uint8Array {
   return encodeFrame(rawPart(payload));
 }
 
-/** Chunks in, payloads out. */
+/** Splits the bytes of an election connection into notification payloads. */
 export class ElectionFrameDecoder {
   readonly #frames = new FrameDecoder(ELECTION_FRAME_BYTES_MAX);
 
-  /** Bytes taken that are part of no whole frame yet. */
+  /** The number of received bytes that belong to an incomplete frame. */
   get pendingBytes(): number {
     return this.#frames.pendingBytes;
   }
 
   /**
-   * @returns the payloads that the chunk completes; each is its own copy
-   * @throws QuorumWireError ElectionFrameLength; the connection is of no use afterwards
+   * @returns Copies of the payloads that the chunk completes.
+   * @throws QuorumWireError (ElectionFrameLength) if a length is invalid. The connection must then be closed.
    */
   push(chunk: Uint8Array): Uint8Array[] {
     const payloads: Uint8Array[] = [];

@@ -1,6 +1,6 @@
 /**
- * The first words on an election connection (QuorumCnxManager.InitialMessage): the caller says which server
- * it is and where it can be called back. The other side sends no greeting.
+ * The initial message, or greeting, on an election connection (QuorumCnxManager.InitialMessage). The connecting server
+ * sends its id and the addresses at which it can be called back. The other side sends none.
  */
 
 import { NO_BYTES, concatBytes } from '../../base/bytes.ts';
@@ -11,10 +11,13 @@ import { JuteWriter } from '../jute/jute-writer.ts';
 import { QuorumWireError, TLS_RECORD_START, tlsNotSpoken } from './quorum-wire-error.ts';
 
 export interface Greeting {
-  /** 0: the form before 3.5, a bare server id. 1: one address. 2: several (multiAddress.enabled). */
+  /**
+   * Version 0 is a bare server id (before 3.5), version 1 has one address, and version 2 has several
+   * (multiAddress.enabled).
+   */
   readonly version: 0 | 1 | 2;
   readonly sid: bigint;
-  /** Where the caller listens; addresses that stand for every address of a machine are left out. */
+  /** The election addresses of the connecting server. Wildcard addresses are omitted. */
   readonly addresses: readonly HostPort[];
 }
 
@@ -23,11 +26,10 @@ const VERSIONS: ReadonlyMap<bigint, 1 | 2> = new Map([
   [-65_535n, 2],
 ]);
 const VERSION_NUMBERS = { 1: -65_536n, 2: -65_535n } as const;
-/** QuorumCnxManager.maxBuffer */
+/** This limit is the same as QuorumCnxManager.maxBuffer. */
 const ADDRESS_BYTES_MAX = 2048;
 const PORT_MAX = 65_535;
 
-/** The bytes of a greeting. */
 export function encodeGreeting(greeting: Greeting): Uint8Array {
   const writer = new JuteWriter();
   if (greeting.version === 0) {
@@ -41,18 +43,18 @@ export function encodeGreeting(greeting: Greeting): Uint8Array {
   return writer.finish();
 }
 
-/** `host:port`, an IPv6 address in brackets (NetUtils.formatInetAddr). */
+/** Formats `host:port`, with an IPv6 address in brackets (NetUtils.formatInetAddr). */
 function formatHostPort({ host, port }: HostPort): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-/** Collects the bytes of a greeting from the chunks of a socket. */
+/** Buffers received chunks until the initial message is complete. */
 export class GreetingReader {
   #bytes: Uint8Array = NO_BYTES;
 
   /**
-   * @returns the greeting and the bytes after it; null when more is needed
-   * @throws QuorumWireError GreetingVersion, GreetingLength, GreetingAddress
+   * @returns The message and the bytes after it, or null if more bytes are needed.
+   * @throws QuorumWireError (GreetingVersion, GreetingLength or GreetingAddress) if the message is invalid.
    */
   push(chunk: Uint8Array): { readonly greeting: Greeting; readonly rest: Uint8Array } | null {
     this.#bytes = this.#bytes.length === 0 ? chunk : concatBytes([this.#bytes, chunk]);
@@ -75,7 +77,11 @@ export class GreetingReader {
     return { greeting: { version, sid, addresses }, rest: bytes.subarray(20 + length) };
   }
 
-  /** The connection ended. @throws QuorumWireError GreetingTruncated */
+  /**
+   * Reports that the connection ended before the message was complete.
+   *
+   * @throws QuorumWireError (GreetingTruncated) in every case.
+   */
   end(): void {
     throw new QuorumWireError(
       'GreetingTruncated',
@@ -84,7 +90,7 @@ export class GreetingReader {
   }
 }
 
-/** @throws QuorumWireError GreetingAddress */
+/** @throws QuorumWireError (GreetingAddress) if any address is invalid. */
 function parseAddresses(text: string): HostPort[] {
   return text
     .split('|')
@@ -92,7 +98,7 @@ function parseAddresses(text: string): HostPort[] {
     .filter(({ host }) => !isWildcard(host));
 }
 
-/** @throws QuorumWireError GreetingAddress */
+/** @throws QuorumWireError (GreetingAddress) if the text is not a valid host:port. */
 function parseHostPort(text: string): HostPort {
   const found = splitAddress(text);
   const port = /^[+-]?\d{1,10}$/.test(found?.port ?? '') ? Number(found?.port) : -1;
@@ -102,7 +108,7 @@ function parseHostPort(text: string): HostPort {
   return { host: found.host, port };
 }
 
-/** An address that stands for all of a machine's says nothing to another machine. */
+/** A wildcard address is useless to another machine, which cannot connect to it. */
 function isWildcard(host: string): boolean {
   return /^0+(\.0+){0,3}$/.test(host) || /^[0:]*:[0:]*$/.test(host) || host === '';
 }

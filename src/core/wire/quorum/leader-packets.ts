@@ -1,6 +1,6 @@
 /**
- * What the leader says to a learner, as packets (Leader, LearnerHandler). Transactions are bytes here:
- * TxnHeader, record and digest. In: a LeaderPacket or a QuorumPacket. Out: the other.
+ * Converts the leader's messages to and from QuorumPacket records (Leader, LearnerHandler). Transactions stay encoded
+ * at this level.
  */
 
 import { NO_BYTES } from '../../base/bytes.ts';
@@ -12,7 +12,7 @@ import { payloadBytes, payloadReader } from './payloads.ts';
 import type { QuorumPacket } from './quorum-packet.ts';
 
 export type LeaderPacket =
-  /** protocolVersion: 0x10000 since 3.4. */
+  /** `protocolVersion` is 0x10000 since ZooKeeper 3.4. */
   | { readonly kind: 'leaderInfo'; readonly epoch: number; readonly protocolVersion: number }
   | { readonly kind: 'diff' | 'trunc' | 'snap' | 'commit' | 'ping'; readonly zxid: bigint }
   | { readonly kind: 'proposal' | 'inform'; readonly zxid: bigint; readonly txn: Uint8Array }
@@ -23,12 +23,12 @@ export type LeaderPacket =
       readonly designatedLeader: bigint;
       readonly txn: Uint8Array;
     }
-  /** config: null to and from servers before 3.5. */
+  /** `config` is null for servers before ZooKeeper 3.5. */
   | { readonly kind: 'newLeader'; readonly epoch: number; readonly config: string | null }
   | { readonly kind: 'upToDate' | 'sync' }
   | { readonly kind: 'revalidated'; readonly sessionId: bigint; readonly valid: boolean };
 
-/** Which packets carry nothing but a zxid. */
+/** The packet types that carry only a zxid. */
 const BARE = {
   diff: PACKET.diff,
   trunc: PACKET.trunc,
@@ -42,7 +42,7 @@ const SYNC_ZXID = 0n;
 const DESIGNATED_BYTES = 8;
 const REVALIDATED_BYTES = 9;
 
-/** The packet of a leader's message. */
+/** Converts a message from the leader to a QuorumPacket. */
 export function leaderPacket(message: LeaderPacket): QuorumPacket {
   switch (message.kind) {
     case 'leaderInfo':
@@ -99,9 +99,9 @@ export function leaderPacket(message: LeaderPacket): QuorumPacket {
 }
 
 /**
- * A leader's message of a packet; null for a type that Apache's learners only log.
+ * Parses a packet from the leader. Returns null for a type that Apache's learners only log.
  *
- * @throws QuorumWireError PayloadMissing, PayloadTruncated
+ * @throws QuorumWireError (PayloadMissing or PayloadTruncated) if the packet's data is incomplete.
  */
 export function readLeaderPacket(packet: QuorumPacket): LeaderPacket | null {
   const { type, zxid } = packet;
@@ -151,12 +151,12 @@ export function readLeaderPacket(packet: QuorumPacket): LeaderPacket | null {
   }
 }
 
-/** A single byte or nothing stands for no configuration (Learner.syncWithLeader). */
+/** A payload of at most one byte means that there is no configuration (Learner.syncWithLeader). */
 function configOf(bytes: Uint8Array): string | null {
   return bytes.length > 1 ? decodeUtf8(bytes) : null;
 }
 
-/** LEADERINFO as servers since 3.4 send it. */
+/** Creates a LEADERINFO message in the format that servers use since ZooKeeper 3.4. */
 export function leaderInfo(epoch: number): LeaderPacket {
   return { kind: 'leaderInfo', epoch, protocolVersion: LEARNER_PROTOCOL };
 }

@@ -1,6 +1,5 @@
 /**
- * What a learner says to the leader, as packets (Learner, LearnerHandler, SendAckRequestProcessor).
- * In: a LearnerPacket or a QuorumPacket. Out: the other.
+ * Converts a learner's messages to and from QuorumPacket records (Learner, LearnerHandler, SendAckRequestProcessor).
  */
 
 import type { Id } from '../../model/acl.ts';
@@ -11,7 +10,7 @@ import { payloadReader } from './payloads.ts';
 import type { QuorumPacket } from './quorum-packet.ts';
 import { QuorumWireError } from './quorum-wire-error.ts';
 
-/** A session that was heard of, and its timeout in ms. */
+/** A recently active session and its timeout, as reported in a learner's ping. */
 export interface TouchedSessionEntry {
   readonly id: bigint;
   readonly timeoutMs: number;
@@ -22,14 +21,14 @@ export type LearnerPacket =
       readonly kind: 'info';
       readonly observer: boolean;
       readonly acceptedEpoch: number;
-      /** null where an old learner sends no data at all: the leader gives it an id. */
+      /** The learner's id. It is null for an old learner that sends no data and expects the leader to assign an id. */
       readonly sid: bigint | null;
-      /** 0x10000 since 3.4; 1 where it was left out. */
+      /** The protocol version, which is 0x10000 since ZooKeeper 3.4. It is 1 if the learner omitted it. */
       readonly protocolVersion: number;
-      /** 0 where it was left out. */
+      /** The learner's configuration version, or 0 if the learner omitted it. */
       readonly configVersion: bigint;
     }
-  /** currentEpoch: -1 when the offered epoch had been accepted before. */
+  /** `currentEpoch` is -1 if the learner had already accepted the offered epoch. */
   | { readonly kind: 'ackEpoch'; readonly lastZxid: bigint; readonly currentEpoch: number }
   | { readonly kind: 'ack'; readonly zxid: bigint }
   | { readonly kind: 'ping'; readonly zxid: bigint; readonly sessions: readonly TouchedSessionEntry[] }
@@ -48,7 +47,7 @@ const OLD_PROTOCOL = 1;
 const SESSION_BYTES = 12;
 const REQUEST_BYTES_MIN = 16;
 
-/** The packet of a learner's message. */
+/** Converts a message from a learner to a QuorumPacket. */
 export function learnerPacket(message: LearnerPacket): QuorumPacket {
   switch (message.kind) {
     case 'info':
@@ -87,9 +86,9 @@ export function learnerPacket(message: LearnerPacket): QuorumPacket {
 }
 
 /**
- * A learner's message of a packet; null for a type that Apache's leader only logs.
+ * Parses a packet from a learner. Returns null for a type that Apache's leader only logs.
  *
- * @throws QuorumWireError PayloadMissing, PayloadTruncated
+ * @throws QuorumWireError (PayloadMissing or PayloadTruncated) if the packet's data is incomplete.
  */
 export function readLearnerPacket(packet: QuorumPacket): LearnerPacket | null {
   switch (packet.type) {
@@ -132,7 +131,7 @@ function infoPacket(message: Extract<LearnerPacket, { kind: 'info' }>): QuorumPa
   return packet(type, makeZxid(message.acceptedEpoch, 0), info);
 }
 
-/** Older learners leave out the later fields, or all of them. */
+/** Older learners omit the later fields, or send no data at all. */
 function readInfo(packet: QuorumPacket): LearnerPacket {
   const bytes = packet.data?.length ?? 0;
   const observer = packet.type === PACKET.observerInfo;

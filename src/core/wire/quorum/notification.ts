@@ -1,6 +1,6 @@
 /**
- * What servers tell each other in an election (FastLeaderElection.buildMsg and its WorkerReceiver): three
- * generations of one message, told apart by their length.
+ * The notification that servers exchange in an election (FastLeaderElection.buildMsg and WorkerReceiver). It has three
+ * historical formats, which are distinguished by length.
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
@@ -9,35 +9,37 @@ import { JuteReader } from '../jute/jute-reader.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
 import { QuorumWireError } from './quorum-wire-error.ts';
 
-/** The sender's state (QuorumPeer.ServerState, by its ordinal). */
+/** The ordinals of QuorumPeer.ServerState, which describe the state of a notification's sender. */
 export const STATE = { looking: 0, following: 1, leading: 2, observing: 3 } as const;
 
 export interface Notification {
-  /** One of STATE; any other number is passed on as it came. */
+  /** The sender's state as a PEER_STATE value. An unknown value is passed on unchanged. */
   readonly state: number;
-  /** The server voted for. */
+  /** The id of the proposed leader. */
   readonly leader: bigint;
   readonly zxid: bigint;
-  /** The sender's round. */
+  /** The sender's election round. */
   readonly round: bigint;
-  /** The epoch of the server voted for. */
+  /** The epoch of the proposed leader. */
   readonly peerEpoch: bigint;
-  /** 2 since 3.5. 0 where the message has no such field, or one that Apache does not read. */
+  /**
+   * The format version, which is 2 since ZooKeeper 3.5. It is 0 if the field is missing or Apache's server ignores it.
+   */
   readonly version: number;
-  /** The sender's configuration; null before version 2. */
+  /** The sender's configuration text, or null before format version 2. */
   readonly config: string | null;
 }
 
 const OLDEST_BYTES = 28;
-/** 3.4.6 and later send their version in it, but every reader takes a message of this length for one without. */
+/** Since 3.4.6, a message of this length contains a version, but every reader treats it as unversioned. */
 const UNVERSIONED_BYTES = 40;
 const VERSIONED_BYTES = 40;
 const WITH_CONFIG_BYTES = 44;
 const VERSION_WITH_CONFIG = 2;
 
 /**
- * A notification of version 2, as every server since 3.5 sends it. The config must not be empty: one that it cannot
- * parse ends the thread that receives them in Apache's servers (FastLeaderElection's WorkerReceiver).
+ * Encodes a version 2 notification, the format used since ZooKeeper 3.5. The config must not be empty, because an
+ * unparsable config kills the receiver thread in Apache's server (FastLeaderElection.WorkerReceiver).
  */
 export function encodeNotification(
   notification: Omit<Notification, 'version'> & { readonly config: string },
@@ -50,7 +52,7 @@ export function encodeNotification(
   return writer.finish();
 }
 
-/** A notification of 40 bytes, as 3.4 sends it. */
+/** Encodes a notification in the 40-byte format of ZooKeeper 3.4. */
 export function encodeShortNotification(notification: Omit<Notification, 'version' | 'config'>): Uint8Array {
   const writer = new JuteWriter(UNVERSIONED_BYTES);
   writeVote(writer, notification);
@@ -58,7 +60,7 @@ export function encodeShortNotification(notification: Omit<Notification, 'versio
   return writer.finish();
 }
 
-/** A notification of 28 bytes, as the oldest servers send it. */
+/** Encodes a notification in the 28-byte format of the oldest servers. */
 export function encodeOldestNotification(
   notification: Omit<Notification, 'version' | 'config' | 'peerEpoch'>,
 ): Uint8Array {
@@ -82,9 +84,9 @@ function writeVote(
 }
 
 /**
- * Reads the payload of an election frame. Bytes after the configuration are left alone, as Apache leaves them.
+ * Decodes the payload of an election frame. As in Apache's server, bytes after the configuration are ignored.
  *
- * @throws QuorumWireError NotificationTooShort, NotificationTruncated, NotificationConfigLength
+ * @throws QuorumWireError (NotificationTooShort, NotificationTruncated or NotificationConfigLength) if it is malformed.
  */
 export function decodeNotification(bytes: Uint8Array): Notification {
   const { length } = bytes;

@@ -1,4 +1,4 @@
-/** Numbers of the packets between leader and learners (the constants of Apache's Leader class). */
+/** The type codes of the packets between the leader and its learners (the constants in Apache's Leader class). */
 
 export const PACKET = {
   request: 1,
@@ -24,8 +24,8 @@ export const PACKET = {
 
 export type PacketType = (typeof PACKET)[keyof typeof PACKET];
 
-/** What both sides say they speak: 1.0 of Zab (LearnerInfo.protocolVersion, LEADERINFO). */
+/** The protocol version that both sides announce, which is ZAB 1.0 (LearnerInfo.protocolVersion, LEADERINFO). */
 export const LEARNER_PROTOCOL = 0x1_0000;
 
-/** The string that ends a snapshot in the stream (LearnerHandler). */
+/** The string that follows the snapshot data in a SNAP sync (LearnerHandler). */
 export const SNAPSHOT_SIGNATURE = 'BenWasHere';

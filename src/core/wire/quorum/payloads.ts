@@ -1,15 +1,15 @@
-/** Reading the data of a packet: numbers in a row, with an error that names the packet. */
+/** Helpers for reading the data of a quorum packet. Their errors name the packet type. */
 
 import { JuteReader } from '../jute/jute-reader.ts';
 import type { QuorumPacket } from './quorum-packet.ts';
 import { QuorumWireError } from './quorum-wire-error.ts';
 
 /**
- * A reader over a packet's data.
+ * Returns a reader over a packet's data.
  *
- * @param name what to call the packet in an error
- * @param bytesMin the fewest bytes of data that it must have
- * @throws QuorumWireError PayloadMissing, PayloadTruncated
+ * @param name The packet's name, for error messages.
+ * @param minBytes The minimum size of the data.
+ * @throws QuorumWireError (PayloadMissing or PayloadTruncated) if the data is absent or too short.
  */
 export function payloadReader(packet: QuorumPacket, name: string, bytesMin: number): JuteReader {
   const { data } = packet;
@@ -20,7 +20,11 @@ export function payloadReader(packet: QuorumPacket, name: string, bytesMin: numb
   return new JuteReader(data);
 }
 
-/** A packet's data as it is. @throws QuorumWireError PayloadMissing */
+/**
+ * Returns a packet's raw data.
+ *
+ * @throws QuorumWireError (PayloadMissing) if the packet has none.
+ */
 export function payloadBytes(packet: QuorumPacket, name: string): Uint8Array {
   return payloadReader(packet, name, 0).rest();
 }

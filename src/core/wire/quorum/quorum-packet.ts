@@ -1,6 +1,6 @@
 /**
- * QuorumPacket {int type, long zxid, buffer data, vector<Id> authinfo}, the one record of the leader port
- * (zookeeper.jute). It comes without a length in front, so it is cut out of the stream field by field.
+ * QuorumPacket {int type, long zxid, buffer data, vector<Id> authinfo} is the only record on the quorum port
+ * (zookeeper.jute). It has no length prefix, so the stream is parsed field by field.
  */
 
 import { NO_BYTES, concatBytes } from '../../base/bytes.ts';
@@ -26,63 +26,62 @@ const QuorumPacketRecord: Codec<QuorumPacket> = record('QuorumPacket', {
   authinfo: nullableVector(IdRecord) as Codec<readonly Id[] | null>,
 });
 
-/** The bytes of a packet, as they go into the stream. */
 export function encodePacket(packet: QuorumPacket): Uint8Array {
   return encode(QuorumPacketRecord, packet);
 }
 
-/** Used for one packet after another. */
+/** This writer is reused for every packet. */
 const scratch = new JuteWriter();
 
-/** As encodePacket, without an array for each: the bytes are good until the next call. */
+/** Like `encodeQuorumPacket`, but without allocating. The result is valid only until the next call. */
 export function packetBytes(packet: QuorumPacket): Uint8Array {
   scratch.clear();
   QuorumPacketRecord.write(scratch, packet);
   return scratch.finish();
 }
 
-/** jute.maxbuffer and as much again: what Apache's BinaryInputArchive takes for one buffer or string. */
+/** The largest buffer or string that Apache's BinaryInputArchive accepts, which is twice the default jute.maxbuffer. */
 export const PACKET_BUFFER_MAX = 2 * 0xf_ffff;
 
-/** A client has a handful of identities; each takes at least 8 bytes. */
+/** A generous limit, because a client has only a few identities. Each one takes at least 8 bytes. */
 const IDENTITIES_MAX = 4096;
 const HEAD_BYTES = 16;
 
-/** Takes the bytes that follow a SNAP packet, which are no packets. */
+/** Receives the raw snapshot bytes that follow a SNAP packet. */
 export interface RawSink {
-  /** @returns the bytes that came after its end; null when it needs more */
+  /** @returns The bytes after the end of the snapshot, or null if more data is needed. */
   take(bytes: Uint8Array): Uint8Array | null;
 }
 
-/** Chunks as the socket gives them in, whole packets out. */
+/** Splits the byte stream of a quorum connection into packets. */
 export class QuorumPacketDecoder {
   readonly #bufferMax: number;
   #parts: Uint8Array[] = [];
   #have = 0;
-  /** Nothing can be said about the packet before so many bytes are there. */
+  /** The number of bytes that must be buffered before decoding can continue. */
   #need = HEAD_BYTES;
   #sink: RawSink | null = null;
 
-  /** @param bufferMax the longest buffer or string taken, in bytes */
+  /** @param maxBufferBytes The maximum size of a buffer or string field. */
   constructor(bufferMax: number = PACKET_BUFFER_MAX) {
     this.#bufferMax = bufferMax;
   }
 
-  /** Bytes taken that are part of no whole packet yet. */
+  /** The number of received bytes that belong to an incomplete packet. */
   get pendingBytes(): number {
     return this.#have;
   }
 
-  /** Called within onPacket: what follows goes to the sink until it has its end. */
+  /** Sends the following bytes to the sink until it reports their end. Call this from within `onPacket`. */
   divert(sink: RawSink): void {
     this.#sink = sink;
   }
 
   /**
-   * Takes a chunk and hands on each packet that it completes, in order. Data in packets is a view of the stream's
-   * memory, valid as long as it is held.
+   * Processes a chunk and calls `onPacket` for each packet that it completes, in order. A packet's data is a view into
+   * the received bytes and stays valid while it is referenced.
    *
-   * @throws QuorumWireError PacketLength; the stream is of no use afterwards
+   * @throws QuorumWireError (PacketLength) if a length is invalid. The connection must then be closed.
    */
   push(chunk: Uint8Array, onPacket: (packet: QuorumPacket) => void): void {
     this.#parts.push(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length));
@@ -96,7 +95,11 @@ export class QuorumPacketDecoder {
     }
   }
 
-  /** The connection ended. @throws QuorumWireError PacketTruncated when it did within a packet */
+  /**
+   * Reports the end of the connection.
+   *
+   * @throws QuorumWireError (PacketTruncated) if it ended in the middle of a packet.
+   */
   end(): void {
     if (this.#have === 0 && this.#sink === null) return;
     throw new QuorumWireError('PacketTruncated', `the connection ended ${this.#have} bytes into a packet`);
@@ -108,7 +111,7 @@ export class QuorumPacketDecoder {
     return rest ?? NO_BYTES;
   }
 
-  /** Every packet that is whole, up to one that a sink follows. @returns what is left */
+  /** Decodes all complete packets, stopping early if one diverts the stream to a sink. Returns the remaining bytes. */
   #cut(bytes: Uint8Array, onPacket: (packet: QuorumPacket) => void): Uint8Array {
     const cursor = new Cursor(bytes, this.#bufferMax);
     let end = 0;
@@ -126,10 +129,10 @@ export class QuorumPacketDecoder {
   }
 }
 
-/** Reads packets one behind the other, as far as the bytes go. */
+/** Reads consecutive packets from a byte array until it runs out of data. */
 class Cursor {
   at = 0;
-  /** How many of the bytes must be there for the next try to get further. */
+  /** The minimum length that the array must have for the next attempt to make progress. */
   need = 0;
   readonly #bytes: Uint8Array;
   readonly #view: DataView;

@@ -1,41 +1,43 @@
-/** What can be wrong with bytes from another server of the ensemble, each case by its name. */
+/** The errors for malformed data from another ensemble member. */
 
 import { WireError } from '../../model/errors.ts';
 
 export type QuorumProblem =
-  /** The first long of a greeting is neither a server id nor a version that is known. */
+  /** The first long of an initial message is neither a server id nor a known version. */
   | 'GreetingVersion'
-  /** The address part of a greeting has a length outside 1 to 2048. */
+  /** The length of the address in an initial message is not between 1 and 2048. */
   | 'GreetingLength'
-  /** The address part of a greeting is no list of host:port. */
+  /** The address in an initial message is not a list of host:port pairs. */
   | 'GreetingAddress'
-  /** The connection ended within a greeting. */
+  /** The connection ended in the middle of an initial message. */
   | 'GreetingTruncated'
-  /** The length before an election message is outside 1 to 524288. */
+  /** The length prefix of an election message is not between 1 and 524288. */
   | 'ElectionFrameLength'
-  /** Fewer than 28 bytes, which not even the oldest form has. */
+  /** A notification is shorter than 28 bytes, the size of the oldest format. */
   | 'NotificationTooShort'
-  /** A notification ends before the fields that its length and version announce. */
+  /** A notification is too short for the fields that its length and version imply. */
   | 'NotificationTruncated'
-  /** The configuration in a notification is said to be longer than the message, or negative. */
+  /** The declared length of a notification's configuration is negative or exceeds the message. */
   | 'NotificationConfigLength'
-  /** A length in a packet is negative or above the limit. */
+  /** A length field in a packet is negative or exceeds the limit. */
   | 'PacketLength'
-  /** The connection ended within a packet. */
+  /** The connection ended in the middle of a packet. */
   | 'PacketTruncated'
-  /** A packet without the data that its type needs. */
+  /** A packet lacks the data that its type requires. */
   | 'PayloadMissing'
-  /** A packet whose data is shorter than its type needs. */
+  /** A packet's data is shorter than its type requires. */
   | 'PayloadTruncated'
-  /** A packet of a type that this side never gets. */
+  /** A packet has a type that this side of the connection never receives. */
   | 'PacketType'
-  /** A packet of the SASL exchange with another first number, a strange status, or a token of a length that cannot be. */
+  /** An auth packet has a wrong magic number, an unknown status or an invalid token length. */
   | 'AuthPacket';
 
-/** The first bytes of a TLS connection: the record of a handshake (RFC 8446, 5.1). No message between members begins so. */
+/**
+ * The first two bytes of a TLS handshake record (RFC 8446, section 5.1). No message between members starts with them.
+ */
 export const TLS_RECORD_START = 0x1603;
 
-/** A peer that begins a TLS handshake where this server speaks in the clear. */
+/** Creates the error for a peer that starts a TLS handshake on a plaintext port. */
 export function tlsNotSpoken(problem: 'GreetingVersion' | 'PacketType'): QuorumWireError {
   return new QuorumWireError(
     problem,

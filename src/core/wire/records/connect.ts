@@ -1,6 +1,6 @@
 /**
- * The handshake (ConnectRequest, ConnectResponse): no header around it, and a trailing read-only byte that clients up to 3.3
- * leave out. A server echoes the byte only to a client that sent it.
+ * The handshake records, ConnectRequest and ConnectResponse, which have no request or reply header. Clients up to 3.3
+ * omit the trailing read-only byte, and the server sends that byte only to clients that sent it.
  */
 
 import { WireError } from '../../model/errors.ts';
@@ -8,24 +8,24 @@ import type { Codec } from '../jute/codec.ts';
 
 export interface ConnectRequest {
   readonly protocolVersion: number;
-  /** The last zxid this client has seen; a server that is behind it closes the connection. */
+  /** The last zxid that the client has seen. A server that is behind this zxid closes the connection. */
   readonly lastZxidSeen: bigint;
-  /** The session timeout asked for, in ms. */
+  /** The requested session timeout. */
   readonly timeoutMs: number;
-  /** 0 for a new session. */
+  /** The session to resume, or 0 for a new session. */
   readonly sessionId: bigint;
   readonly password: Uint8Array | null;
-  /** Whether a read-only server will do; null when the byte was not sent. */
+  /** Whether the client accepts a read-only server, or null if the byte was omitted. */
   readonly readOnly: boolean | null;
 }
 
 export interface ConnectResponse {
   readonly protocolVersion: number;
-  /** The negotiated timeout in ms; 0 when the session is gone or the password wrong. */
+  /** The negotiated session timeout. It is 0 if the session has expired or the password is wrong. */
   readonly timeoutMs: number;
   readonly sessionId: bigint;
   readonly password: Uint8Array | null;
-  /** Whether the server is read-only; null when the byte is left out. */
+  /** Whether the server is read-only, or null if the byte was omitted. */
   readonly readOnly: boolean | null;
 }
 
@@ -77,5 +77,4 @@ export const ConnectResponse: Codec<ConnectResponse> = {
   },
 };
 
-/** The length of every session password. */
 export const PASSWORD_BYTES = 16;

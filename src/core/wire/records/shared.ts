@@ -1,4 +1,4 @@
-/** Records that many requests and replies are made of. */
+/** The records that many requests and replies share. */
 
 import type { Acl, Id } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
@@ -8,8 +8,8 @@ import { int, lenientUstring, record, ustring, type Codec } from '../jute/codec.
 export const STAT_BYTES = 68;
 
 /**
- * Stat, 68 bytes (zookeeper.jute). Spelled out instead of described, because nearly every reply holds one:
- * reading a literal is several times as fast.
+ * The 68-byte Stat record (zookeeper.jute). This codec is written by hand because almost every reply contains a Stat,
+ * and building an object literal is several times faster.
  */
 export const StatRecord: Codec<Stat> = {
   name: 'Stat',
@@ -42,14 +42,14 @@ export const StatRecord: Codec<Stat> = {
   },
 };
 
-/** The id of `auth` is empty, which some clients write as null. */
+/** The id of the `auth` scheme is empty, and some clients encode that as null. */
 export const IdRecord: Codec<Id> = record('Id', { scheme: ustring, id: lenientUstring });
 
 export const AclRecord: Codec<Acl> = record('ACL', { perms: int, id: IdRecord });
 
 /**
- * An ACL entry that somebody wants to set. Apache's server refuses one without a scheme as invalid, as it does the empty
- * scheme, and stumbles over one without an id unless that is to be filled in (PrepRequestProcessor.fixupACL).
+ * An ACL entry in a request. Apache's server rejects a null scheme as invalid, like an empty one. It fails on a null id
+ * unless the scheme is `auth`, for which it fills in the id (PrepRequestProcessor.fixupACL).
  */
 export const WantedAcl: Codec<Acl> = {
   ...AclRecord,

@@ -1,6 +1,6 @@
 /**
- * The client's side of SASL DIGEST-MD5 (RFC 2831), as Java's does it; a member of an ensemble is a client where it
- * calls another. In: tokens of the server. Out: tokens, and whether the server knows the password too.
+ * The client side of SASL DIGEST-MD5 (RFC 2831), compatible with Java's implementation. It also verifies that the
+ * server knows the password. An ensemble member acts as the client on its outgoing connections.
  */
 
 import type { Random } from '../../base/random.ts';
@@ -34,7 +34,7 @@ const CHALLENGE_BYTES_MAX = 2048;
 
 const refused = (reason: string): ClientAnswer => ({ kind: 'refused', reason });
 
-/** One exchange: a response to the server's challenge, then its proof. */
+/** One login: the client responds to the server's challenge and then verifies the server's proof. */
 export class DigestMd5ClientExchange {
   readonly #tools: ClientLogin;
   #login: DigestLogin | null = null;
@@ -43,7 +43,7 @@ export class DigestMd5ClientExchange {
     this.#tools = tools;
   }
 
-  /** What to answer to the server's next token. */
+  /** Processes the server's next token. */
   next(token: Uint8Array): ClientAnswer {
     if (token.length > CHALLENGE_BYTES_MAX) return refused('the challenge is too long');
     const given = parseDirectives(latin1Text(token));

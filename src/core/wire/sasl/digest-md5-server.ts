@@ -1,6 +1,6 @@
 /**
- * The server's side of SASL DIGEST-MD5 (RFC 2831), as Java's and Apache's servers do it: no protection beyond the
- * login. In: tokens of one client. Out: tokens, and who it is.
+ * The server side of SASL DIGEST-MD5 (RFC 2831), compatible with Java's implementation and Apache's server. It provides
+ * authentication only, without integrity or confidentiality protection.
  */
 
 import type { Random } from '../../base/random.ts';
@@ -11,16 +11,19 @@ import { parseDirectives } from './directives.ts';
 
 export type SaslAnswer =
   | { readonly kind: 'challenge'; readonly token: Uint8Array }
-  /** The client has proved to be this user. */
+  /** The client has authenticated as this user. */
   | { readonly kind: 'done'; readonly token: Uint8Array; readonly user: string }
   | { readonly kind: 'refused'; readonly reason: string };
 
 export interface SaslTools {
   readonly random: Random;
   readonly digests: MessageDigests;
-  /** Passwords by user. One that is not here is refused; Apache 3.8.0 lets it in with the last user's password. */
+  /**
+   * The passwords by user name. An unknown user is rejected, whereas Apache 3.8.0 accepts one with the previous user's
+   * password.
+   */
   readonly users: ReadonlyMap<string, string>;
-  /** What clients log in to, unless it is said. */
+  /** The service that clients log in to. Defaults to the service of the client port. */
   readonly service?: DigestService;
 }
 
@@ -28,7 +31,7 @@ const RESPONSE_BYTES_MAX = 4096;
 
 const refused = (reason: string): SaslAnswer => ({ kind: 'refused', reason });
 
-/** One exchange: a challenge, the client's response, the server's proof. */
+/** One login: the server sends a challenge, verifies the client's response and returns its own proof. */
 export class DigestMd5Exchange {
   readonly #tools: SaslTools;
   readonly #service: DigestService;
@@ -40,11 +43,11 @@ export class DigestMd5Exchange {
     this.#service = tools.service ?? CLIENT_SERVICE;
   }
 
-  /** What to answer to the client's next token. */
+  /** Processes the client's next token. */
   next(token: Uint8Array): SaslAnswer {
     if (token.length > RESPONSE_BYTES_MAX) return refused('the response is too long');
     if (this.#step === 'new') {
-      // An initial response is not part of DIGEST-MD5; Java's server does not look at it.
+      // DIGEST-MD5 has no initial response, so ignore the first token, as Java's server does.
       this.#step = 'challenged';
       this.#nonce = newNonce(this.#tools.random);
       const text = `realm="${this.#service.realm}",nonce="${this.#nonce}",charset=utf-8,algorithm=md5-sess`;
@@ -81,7 +84,7 @@ export class DigestMd5Exchange {
     return { kind: 'done', token: encodeUtf8(`rspauth=${digestProof(digests, login, '')}`), user };
   }
 
-  /** What is wrong with the response before any password is looked at. */
+  /** Validates the response before the password is checked. Returns the problem, or null if there is none. */
   #problemOf(given: ReadonlyMap<string, string>, user: string): string | null {
     const charset = given.get('charset');
     if (charset !== undefined && charset.toLowerCase() !== 'utf-8') return 'the charset is not utf-8';
@@ -99,7 +102,7 @@ export class DigestMd5Exchange {
   }
 }
 
-/** The bytes of such characters, read in the client's charset. */
+/** Decodes a string that holds one byte per character, using the client's charset. */
 function textOf(characters: string, isUtf8: boolean): string {
   return isUtf8 ? decodeUtf8(Uint8Array.from(characters, (char) => char.charCodeAt(0))) : characters;
 }

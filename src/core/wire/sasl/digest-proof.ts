@@ -1,4 +1,4 @@
-/** The arithmetic of SASL DIGEST-MD5 (RFC 2831 section 2.1.2.1), the same for both sides. */
+/** The hash computations of SASL DIGEST-MD5 (RFC 2831 section 2.1.2.1), which the client and the server share. */
 
 import { concatBytes, toHex } from '../../base/bytes.ts';
 import { InvariantError } from '../../base/invariant.ts';
@@ -6,25 +6,25 @@ import type { Random } from '../../base/random.ts';
 import { encodeUtf8 } from '../../base/text.ts';
 import type { MessageDigests } from '../../base/message-digests.ts';
 
-/** What somebody logs in to. */
+/** The service that a client logs in to. */
 export interface DigestService {
   readonly realm: string;
-  /** digest-uri: the protocol, and the server's name, which is the realm. */
+  /** The digest-uri, made of the protocol and the server name. The server name is the same as the realm. */
   readonly uri: string;
-  /** An authzid must be the user itself (SaslQuorumServerCallbackHandler.handleAuthorizeCallback). */
+  /** Whether an authzid must equal the user name (SaslQuorumServerCallbackHandler.handleAuthorizeCallback). */
   readonly forOneself: boolean;
 }
 
-/** The port for clients (SaslServerPrincipal, ZooKeeperSaslServer). */
+/** The service of the client port (SaslServerPrincipal, ZooKeeperSaslServer). */
 export const CLIENT_SERVICE: DigestService = { realm: 'zk-sasl-md5', uri: 'zookeeper/zk-sasl-md5', forOneself: false };
-/** The ports between members (QuorumAuth). */
+/** The service of the ports between ensemble members (QuorumAuth). */
 export const QUORUM_SERVICE: DigestService = {
   realm: 'zk-quorum-sasl-md5',
   uri: 'zookeeper-quorum/zk-quorum-sasl-md5',
   forOneself: true,
 };
 
-/** A nonce serves once. Java's server counts by itself, whatever the client says. */
+/** Each nonce is used only once. Java's server uses its own count and ignores the client's. */
 export const NONCE_COUNT = '00000001';
 const NONCE_WORDS = 8;
 
@@ -38,14 +38,14 @@ export interface Credentials {
 }
 
 export interface DigestLogin {
-  /** Of digestSecret. */
+  /** The result of `computeDigestMd5Secret`. */
   readonly secret: string;
   readonly nonce: string;
   readonly cnonce: string;
   readonly uri: string;
 }
 
-/** H(A1) in hex. */
+/** Computes H(A1) from RFC 2831, in hexadecimal. */
 export function digestSecret(
   digests: MessageDigests,
   { user, realm, password, nonce, cnonce, authzid }: Credentials,
@@ -55,7 +55,9 @@ export function digestSecret(
   return toHex(md5(digests, concatBytes([first, encodeUtf8(rest)])));
 }
 
-/** The response-value, with the method AUTHENTICATE; with an empty one, what the server proves itself with. */
+/**
+ * Computes the client's response-value if the method is AUTHENTICATE, or the server's rspauth if the method is empty.
+ */
 export function digestProof(
   digests: MessageDigests,
   { secret, nonce, cnonce, uri }: DigestLogin,
@@ -65,14 +67,14 @@ export function digestProof(
   return toHex(md5(digests, encodeUtf8(`${secret}:${nonce}:${NONCE_COUNT}:${cnonce}:auth:${what}`)));
 }
 
-/** Nobody can foresee it. */
+/** Returns an unpredictable nonce. */
 export function newNonce(random: Random): string {
   let nonce = '';
   for (let i = 0; i < NONCE_WORDS; i++) nonce += random.uint32().toString(16).padStart(8, '0');
   return nonce;
 }
 
-/** One character for each byte. */
+/** Decodes Latin-1, which maps each byte to one character. */
 export function latin1Text(bytes: Uint8Array): string {
   let text = '';
   for (const byte of bytes) text += String.fromCharCode(byte);
@@ -85,7 +87,7 @@ function md5(digests: MessageDigests, bytes: Uint8Array): Uint8Array {
   return hash;
 }
 
-/** RFC 2831: what fits ISO 8859-1 is hashed in it, whatever the charset. */
+/** RFC 2831 requires hashing text as ISO 8859-1 whenever it fits, regardless of the charset. */
 function latin1OrUtf8(text: string): Uint8Array {
   const units = Array.from({ length: text.length }, (_, at) => text.charCodeAt(at));
   return units.every((unit) => unit <= 0xff) ? Uint8Array.from(units) : encodeUtf8(text);

@@ -1,14 +1,14 @@
-/** The text format of DIGEST-MD5 (RFC 2831 section 7.1): `name=value,name="quoted \"value\""`. */
+/** Parses the directive list of DIGEST-MD5 (RFC 2831 section 7.1), such as `name=value,name="quoted \"value\""`. */
 
 const BLANK = /[ \t\r\n]/;
-/** RFC 2616: what a name and an unquoted value are made of. */
+/** The characters that are allowed in a name or an unquoted value (RFC 2616). */
 const TOKEN = /[^\x00-\x20\x7f()<>@,;:\\"/[\]?={}]/;
 
 /**
- * Reads a client's response.
+ * Parses the directives of a challenge or a response.
  *
- * @param text one character for each byte
- * @returns null when it is malformed, or names a directive twice
+ * @param text The token, with one character per byte.
+ * @returns The directives by name, or null if the text is malformed or repeats a directive.
  */
 export function parseDirectives(text: string): ReadonlyMap<string, string> | null {
   const out = new Map<string, string>();

@@ -1,4 +1,4 @@
-/** Reads the nodes of one change to many, and writes it. */
+/** The handlers of `bulkEdit.*`, which read the selected znodes and write their new values or ACL. */
 
 import { MANY_BYTES_MAX, type OneOfMany } from '../contract.ts';
 import { isAnswer } from '../../../core/model/errors.ts';

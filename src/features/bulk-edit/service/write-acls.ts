@@ -40,7 +40,7 @@ interface WriteContext {
   readonly clock: Clock;
   readonly operation: OpenOperation;
   readonly acl: readonly Acl[];
-  /** The hash of the ACL that the server will store, by which undo recognizes this write. */
+  /** The hash of the ACL that the server will store. Undo uses it to recognize this write. */
   readonly aclHash: string | null;
   readonly identities: SessionIdentities;
   readonly outcome: Outcome;
@@ -48,9 +48,11 @@ interface WriteContext {
 }
 
 /**
- * If it throws, History lists exactly the znodes that were written or whose outcome is unknown.
+ * Sets the same ACL on all given znodes. Even after an error, History lists exactly the znodes that were written or
+ * whose outcome is unknown.
  *
- * @throws UsageError MaskedAcl, FileFailed (the journal); a connection or session error; CancelledError
+ * @throws UsageError (MaskedAcl, or FileFailed if the journal cannot be written), a connection or session error, or
+ *   CancelledError.
  */
 export async function writeAcls(
   connection: OpenConnection,
@@ -120,7 +122,7 @@ async function writeBatch(context: WriteContext, targets: readonly Target[]): Pr
     const image = images[index] ?? null;
     if (fatalErrors.length > 0 || signal.aborted) return operation.withdraw(path, 'setAcl');
     try {
-      // A znode that History does not have could not be undone with the others.
+      // Skip a znode whose before-image could not be read, because its change could not be undone with the others.
       if (image === null) throw new KeeperError(ErrorCode.NoAuth, path);
       if (image.stat.czxid !== target.czxid) throw new KeeperError(ErrorCode.BadVersion, path);
       const { stat, reply } = await setAclOnce(client, clock, { ...target, acl, identities }, signal);

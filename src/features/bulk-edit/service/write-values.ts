@@ -1,6 +1,6 @@
 /**
- * Several values written as one. Must hold: what somebody else changed since it was shown is not overwritten; each node is
- * in the journal before, all of them as one operation.
+ * Writes the values of several znodes as one undoable operation. A value that another client has changed since the
+ * preview is never overwritten, and every znode is journaled before it is written.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -31,21 +31,24 @@ export interface WriteParts {
   readonly clock: Clock;
 }
 
-/** A change with the node as it is before. */
+/** A change, together with the state of its znode before the write. */
 interface Ready {
   readonly change: ValueChange;
   readonly image: BeforeImage;
 }
 
 const READS_AT_ONCE_MAX = 16;
-/** What one transaction may hold: it goes to every server as one packet, which jute.maxbuffer bounds (1 MB as delivered). */
+/**
+ * The size limit of one transaction. A transaction travels to every server as a single packet, which must fit in
+ * jute.maxbuffer (1 MB by default).
+ */
 const BYTES_MAX = 400_000;
 const NODES_MAX = 500;
 
 /**
  * Writes the changes in order. After a lost reply it reads the znodes again to find out what happened.
  *
- * @throws only if nothing was written: UsageError FileFailed (the journal), KeeperError, or a transient error
+ * @throws UsageError (FileFailed, for the journal), KeeperError or a transient error, but only if nothing was written.
  */
 export async function writeValues(
   parts: WriteParts,
@@ -121,7 +124,11 @@ class WriteRun {
     this.#clock = clock;
   }
 
-  /** @returns false when one of them had been changed: then none was written */
+  /**
+   * Writes a batch as one transaction.
+   *
+   * @returns False if another client has changed one of the znodes, in which case nothing was written.
+   */
   async write(some: readonly Ready[], signal: CancelSignal): Promise<boolean> {
     const changes = some.map(({ change }) => change);
     await this.#operation.keep(some.map(({ image }) => image));
@@ -154,7 +161,12 @@ class WriteRun {
     }
   }
 
-  /** A transaction is atomic, so one znode with a clear verdict decides for all. @returns null if none has one */
+  /**
+   * Checks whether a transaction was applied after its reply was lost. A transaction is atomic, so one znode with a
+   * clear verdict decides for all.
+   *
+   * @returns Null if no znode gives a clear verdict.
+   */
   async #wasApplied(changes: readonly ValueChange[]): Promise<boolean | null> {
     const { client, ended } = this.#connection;
     if (ended) return null;
@@ -194,7 +206,7 @@ function asTheyAre(
   });
 }
 
-/** As many in each as one transaction may hold. */
+/** Splits the changes into batches that each fit in one transaction. */
 function* inTransactions(all: readonly Ready[], bytesMax: number): Generator<readonly Ready[]> {
   let some: Ready[] = [];
   let bytes = 0;

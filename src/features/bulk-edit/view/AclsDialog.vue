@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Sets one ACL on the selected znodes, but not on their descendants. Starts from their common ACL, or else empty. */
+/**
+ * Sets one ACL on the selected znodes, but not on their descendants. The editor starts with their common ACL, or empty
+ * if their ACLs differ.
+ */
 import { computed, ref, shallowRef, watch } from 'vue';
 import { aclKey, assessAclChange, resolveAuthEntries, risksLockout } from '../../../core/model/acl-change.ts';
 import { rightsOf } from '../../../core/model/acl-rights.ts';

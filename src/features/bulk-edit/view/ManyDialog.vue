@@ -1,7 +1,8 @@
 <script setup lang="ts" generic="Node extends Changing">
 /**
- * The frame of a change to many: what is to change stands in the slot, below it every difference. Must hold: nothing is written
- * that is not shown; what somebody else changed meanwhile is shown anew first; on production the connection's name is typed.
+ * The dialog that all bulk edits share. The slot holds the form, and a diff of every change appears below it. Only the
+ * changes in the preview are written. If another client modified a znode, its new diff is shown first. On a production
+ * connection, the user must type the connection name.
  */
 import { computed, ref, watch } from 'vue';
 import { isTyped, visible } from '../../../core/model/visible-text.ts';
@@ -29,7 +30,7 @@ const {
 } = defineProps<{
   connectionId: string;
   of: 'values' | 'acls';
-  /** How many nodes were chosen. */
+  /** The number of selected znodes. */
   chosen: number;
   state: ManyState;
   nodes: readonly (Node | Staying)[];

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Every difference of a change to many, each node with a box that leaves it out; those that stay say why. */
+/** Lists the diffs of a bulk edit. Each znode has a checkbox to exclude it, and each skipped znode shows the reason. */
 import { computed, ref } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -21,13 +21,16 @@ const emit = defineEmits<{ toggle: [path: string] }>();
 const { t } = useText();
 const active = ref<number>(-1);
 
-/** `line` 0 names the node; then each place has one for what goes and one for what comes. */
+/**
+ * A row of the list. Line 0 of a znode shows its path. Each diff then takes two lines: the removed text and the added
+ * text.
+ */
 interface Row {
   readonly node: Changing | Staying;
   readonly line: number;
 }
 
-/** Where the rows of each node end. */
+/** For each znode, the index just after its last row. */
 const ends = computed(() => {
   let rows = 0;
   return nodes.map((node) => (rows += isChanging(node) ? 1 + 2 * node.places : 1));

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One edit for the values of many nodes: replace a text, set a property, set a field of JSON. */
+/** Applies one edit to the values of many znodes: replaces text, sets a property or sets a JSON field. */
 import { computed, reactive, ref, watch } from 'vue';
 import { LAYERS } from '../../../core/values/layers.ts';
 import { replacing, replacingMatches, settingField, settingProperty } from '../../../app/view/editor/value/value-edits.ts';
@@ -35,7 +35,10 @@ const forms = reactive({
   field: { what: '', value: '', option: false },
 });
 const form = computed(() => forms[way.value]);
-/** An empty field would cut out what was searched for: nothing changes until a text is typed there, or Delete is pressed. */
+/**
+ * An empty replacement would delete the searched text. So the edit is not applied until the user types a replacement or
+ * presses Delete.
+ */
 const answered = ref<boolean>(sought === undefined);
 watch(
   () => forms.replace.value,
@@ -66,7 +69,7 @@ const layers = computed(
 const nodes = computed(() =>
   state.nodes.map((node) => valuePreview(node, waits.value ? null : edit.value, access.value.dataBytesMax, open)),
 );
-/** Those that the edit may be meant for, and cannot reach. */
+/** The znodes that might match, but whose values cannot be edited as text. */
 const unreached = computed(() =>
   nodes.value.filter((node) => 'stays' in node && ['binary', 'packed', 'unwritable'].includes(node.stays ?? '')),
 );

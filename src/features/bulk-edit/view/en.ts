@@ -1,4 +1,4 @@
-/** One change to many nodes. */
+/** Messages for bulk edits, which apply one change to many znodes. */
 
 export const many = {
   changeValues: 'Change values…',

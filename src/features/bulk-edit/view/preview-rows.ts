@@ -1,4 +1,4 @@
-/** What a change to many does to each node, as its preview shows it. */
+/** Computes the preview of a bulk edit for each znode. */
 
 import type { OneOfMany } from '../contract.ts';
 import { equalAcls, formatAcl, type Acl } from '../../../core/model/acl.ts';
@@ -10,15 +10,15 @@ import { fromText, readText } from '../../../app/view/editor/value/text-form.ts'
 import { spliced, type Splice, type ValueEdit } from '../../../app/view/editor/value/value-edits.ts';
 import type { Marked } from '../../../app/view/components/patterns/marked-text.ts';
 
-/** Characters on each side of a place: enough to see the name of a secret. */
+/** The number of characters shown on each side of a change. It is large enough to include the name of a secret. */
 const AROUND_MAX = 160;
-/** Of all the values of one preview. */
+/** The limit on the total decoded size of all values in one preview. */
 export const UNPACKED_TOGETHER_BYTES_MAX = 32 * 1024 * 1024;
 
 export interface Changing {
   readonly path: string;
   readonly stat: Stat;
-  /** How many differences it has; each is made when it comes into sight. */
+  /** The number of diffs in this znode. Each diff is computed only when it scrolls into view. */
   readonly places: number;
   readonly placeAt: (index: number) => { readonly goes: Marked; readonly comes: Marked };
 }
@@ -29,7 +29,7 @@ export interface ChangingValue extends Changing {
 
 export interface Staying {
   readonly path: string;
-  /** Null while it is not said what is to change. */
+  /** The reason why the znode is skipped, or null while the user has not specified an edit. */
   readonly stays:
     | 'gone'
     | 'denied'
@@ -49,7 +49,10 @@ export const isChanging = <C extends Changing>(node: C | Staying): node is C => 
 
 type ValueNode = Extract<OneOfMany, { kind: 'value' }>;
 
-/** @returns opens each value once, until together they reach the limit */
+/**
+ * Returns a function that decodes each value once and caches the result. Decoding stops when the total decoded size
+ * reaches the limit.
+ */
 export function valueOpener(): (node: ValueNode) => OpenedValue {
   const known = new WeakMap<ValueNode, OpenedValue>();
   let left = UNPACKED_TOGETHER_BYTES_MAX;
@@ -67,7 +70,11 @@ export function valueOpener(): (node: ValueNode) => OpenedValue {
   };
 }
 
-/** @param bytesMax of the value, with the node's path */
+/**
+ * Previews an edit of one znode's value.
+ *
+ * @param bytesMax The size limit for the value and the znode's path together.
+ */
 export function valuePreview(
   node: OneOfMany,
   edit: ValueEdit | null,
@@ -81,13 +88,17 @@ export function valuePreview(
   const inside = contentPreview(node, opened, edit, bytesMax);
   const [outermost] = opened.layers;
   if (isChanging(inside) || inside.stays !== 'notThere' || outermost?.name !== 'base64') return inside;
-  // One token in base64 may be replaced by another as it is written; a part of its letters means nothing.
+  // A base64 token can also be replaced in its encoded form, but only as a whole. A match on part of the encoded text
+  // is meaningless.
   const asStored = contentPreview(node, { layers: [], bytes: outermost.outer, stopped: null }, edit, bytesMax);
   const place = isChanging(asStored) ? asStored.placeAt(0).goes : null;
   return place?.before === '' && /^=*$/.test(place.after) ? asStored : inside;
 }
 
-/** The stored bytes for new content. A preview is made at each key: they are packed when asked for, or where they may be too many. */
+/**
+ * Returns a function that encodes new content for storage, or the reason why it cannot be stored. The preview is
+ * rebuilt on every keystroke, so compression is deferred unless the result might exceed the size limit.
+ */
 function storing(
   { layers }: OpenedValue,
   content: Uint8Array,
@@ -109,7 +120,7 @@ function contentPreview(
   bytesMax: number,
 ): ChangingValue | Staying {
   const form = readText(opened.bytes);
-  // Protobuf and its like are often valid UTF-8, and break when a length changes.
+  // Binary formats such as Protobuf are often valid UTF-8, but become corrupt when the length of a field changes.
   if (form === null || /[\u0000-\u0008\u000e-\u001f]/.test(form.text)) return { path, stays: 'binary' };
   const { text, bom } = form;
   const all = edit?.(text) ?? null;
@@ -145,7 +156,7 @@ export function aclPreview(node: OneOfMany, acl: readonly Acl[]): Changing | Sta
   const { path } = node;
   if (node.kind !== 'acl') return { path, stays: node.kind === 'value' ? null : node.kind };
   if (equalAcls(node.acl, acl)) return { path, stays: 'same' };
-  /** Its own entries are tinted; those that both have follow. */
+  /** Highlights the entries that only the first ACL has, and appends the entries that both ACLs have. */
   const beside = (one: readonly string[], other: readonly string[]): Marked => ({
     before: '',
     match: one.filter((entry) => !other.includes(entry)).join(' '),

@@ -1,4 +1,7 @@
-/** The nodes of one change to many, for as long as its preview is open. Must hold: a write carries the version that is shown. */
+/**
+ * Holds the state of one bulk edit while its preview is open. Every write is conditional on the znode version that the
+ * preview shows.
+ */
 
 import { onScopeDispose, shallowReactive } from 'vue';
 import { MANY_NODES_MAX, type OneOfMany, type ValueChange, type ValuesOutcome } from '../contract.ts';
@@ -12,13 +15,13 @@ import { UnconfirmedWrites, type ResolvedWrites } from './unconfirmed-writes.ts'
 export { MANY_NODES_MAX };
 
 export interface ManyState {
-  /** Those that are not written yet. */
+  /** The znodes that have not been written yet. */
   nodes: readonly OneOfMany[];
   identities: readonly string[] | null;
-  /** Changed by somebody else since they were first shown, and read again. */
+  /** The paths of the znodes that another client modified after the preview was shown. They have been read again. */
   late: readonly string[];
   refused: readonly Failure[];
-  /** How many znodes of the last write have an unknown result. */
+  /** The number of znodes for which the result of the last write is unknown. */
   unconfirmed: number;
   /** Znodes that were overwritten after a lost reply, and may already contain the change. */
   uncertain: readonly string[];
@@ -26,7 +29,10 @@ export interface ManyState {
   busy: 'reading' | 'writing' | null;
 }
 
-/** `path`: where History has it; `whole`: nothing is left to do. */
+/**
+ * The result of a bulk write. `path` is the path under which History lists the operation. `whole` is true if every
+ * change was written.
+ */
 export interface ManyWritten {
   readonly written: number;
   readonly path: string;
@@ -48,7 +54,9 @@ interface WriteContext {
   readonly signal: AbortSignal;
 }
 
-/** Writes the values, and removes each znode that has its change from the preview so that it cannot get it twice. */
+/**
+ * Writes the values, and removes each written znode from the preview so that the edit cannot be applied to it twice.
+ */
 async function writeValues(context: WriteContext, nodes: readonly NewValue[]): Promise<ManyWritten> {
   const { state, unconfirmed } = context;
   const changes = nodes.map(({ path, data, stat: { version, czxid, ctime } }) => ({
@@ -152,7 +160,8 @@ export function useMany(connectionId: string, paths: readonly string[], part: 'v
             options,
           )
           .catch((thrown: unknown) => {
-            // Some ACLs may be written. Without a new read, a retry would report them as changed by another client.
+            // Some ACLs may already be written. Read them again, or a retry would report them as changed by another
+            // client.
             void read(paths).catch(() => undefined);
             throw thrown;
           });

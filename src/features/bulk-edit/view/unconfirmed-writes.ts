@@ -1,15 +1,15 @@
 /**
- * Remembers bulk writes whose result is unknown. A replacement is not idempotent, so it must not be computed again
- * from a value that it has already produced.
+ * Tracks bulk writes whose result is unknown. A text replacement is not idempotent, so it must not be applied again to
+ * a value that already contains it.
  */
 
 import type { OneOfMany } from '../contract.ts';
 import { judgeWrite, type WriteAttempt } from '../../../core/model/write-verdict.ts';
 
 export interface ResolvedWrites {
-  /** Znodes that hold the attempted bytes. */
+  /** The paths of the znodes that contain exactly the bytes that were sent. */
   readonly applied: Set<string>;
-  /** Znodes that were written again afterwards, and may contain the change. */
+  /** The paths of the znodes that were overwritten after the attempt, and may or may not contain the change. */
   readonly uncertain: Set<string>;
 }
 
@@ -20,7 +20,7 @@ export class UnconfirmedWrites {
     this.#attempts.set(path, [...(this.#attempts.get(path) ?? []), attempt]);
   }
 
-  /** Compares the attempts with freshly read znodes. */
+  /** Determines the result of each attempted write by comparing it with the znodes as they were just read. */
   resolve(nodes: readonly OneOfMany[]): ResolvedWrites {
     const resolved: ResolvedWrites = { applied: new Set(), uncertain: new Set() };
     for (const node of nodes) {

@@ -1,4 +1,4 @@
-/** One change to many nodes. */
+/** Messages for bulk edits, which apply one change to many znodes. */
 
 import type * as en from './en.ts';
 import type { Same } from '../../../app/view/i18n/same.ts';

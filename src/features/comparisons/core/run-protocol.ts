@@ -1,4 +1,7 @@
-/** One protocol under one fault. The worst moment is written down nowhere: every moment is tried. */
+/**
+ * Runs one protocol under one fault. The worst time for the fault is not hard-coded; it is found by trying every
+ * possible time.
+ */
 
 import type { ProtocolFault, ProtocolName, ProtocolRun } from '../contract.ts';
 import { paxos } from './protocols/paxos.ts';
@@ -21,7 +24,10 @@ function verdictOf({ finally: decisions, blocked }: Simulated): ProtocolRun['ver
   return blocked.length > 0 ? 'blocks' : decisions.includes('commit') ? 'kept' : 'dropped';
 }
 
-/** @param wanted null: the last of the moments with the worst end, when the leader has come furthest */
+/**
+ * @param requestedMoment The number of leader actions before the fault. Null selects the latest moment with the worst
+ *   outcome.
+ */
 export function runProtocol(protocol: ProtocolName, fault: ProtocolFault, wanted: number | null): ProtocolRun {
   const { acts: moments } = RUNS[protocol]('none', 0);
   const runs = Array.from({ length: moments }, (_, at) => RUNS[protocol](fault, at + 1));

@@ -1,7 +1,7 @@
 /**
- * Three machines, a network and a clock, all made up: machine 3 is asked for one write, and is killed or cut off after so
- * many of its acts. In: a protocol. Out: what happened. Must hold: the simulator knows nothing of any protocol, and a machine
- * nothing of the fault.
+ * Simulates three machines, a network and a clock. Machine 3 receives one write, and is killed or isolated after a
+ * given number of its actions. The simulator knows nothing about the protocol, and the machines know nothing about the
+ * fault.
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
@@ -13,45 +13,47 @@ import type {
   ProtocolStep,
 } from '../contract.ts';
 
-/** The highest id, since that is who ZooKeeper elects among equals. */
+/** The leader has the highest id, because ZooKeeper elects that server when the logs are equal. */
 export const LEADER = 3;
 export const MACHINES = [1, 2, 3] as const;
-/** How long a machine waits for another one. */
+/** How long a machine waits for a reply from another machine. */
 export const TIMEOUT_MS = 500;
 const DELAY_MS = 10;
-/** Before the write, while the leader is away, and after it is back. */
+/** The length of each of the three phases: before the write, during the fault, and after the leader returns. */
 const PHASE_MS = 5_000;
 
 export interface MachineWorld<Message> {
   readonly id: number;
   readonly others: readonly number[];
   readonly nowMs: number;
-  /** It is on the disk. */
+  /** This machine's decision, which survives a crash. Null while it is undecided. */
   readonly decision: ProtocolDecision | null;
-  /** @param label null for what is not drawn and counts as no act, such as a heartbeat */
+  /** @param label Null for a message that is not drawn and does not count as an action, such as a heartbeat. */
   send(to: number, label: string | null, message: Message): void;
   note(what: ProtocolHappening): void;
   decide(decision: ProtocolDecision): void;
-  /** The machine's one timer; it goes with the process. */
+  /** Sets the machine's only timer, replacing any previous one. Killing the machine cancels it. */
   setTimer(delayMs: number, due: () => void): void;
 }
 
 export interface SimulatedMachine<Message> {
-  /** Its process starts: at first, and after it was killed, with nothing but its disk. */
+  /** Called when the process starts, both initially and after a kill. Only durable state survives a kill. */
   start?(): void;
-  /** A client asks for the write. */
+  /** Handles the client's write request. */
   request(): void;
   receive(from: number, message: Message): void;
-  /** Stands for the endless retries of an undecided machine: only the one that can succeed is run. */
+  /**
+   * Represents the endless retries of an undecided machine. The simulation runs only the one retry that can succeed.
+   */
   retry?(): void;
-  /** Whether it holds the write, or cannot serve, and waits for a decision. */
+  /** Whether the machine is blocked until a decision is made, because it has a pending write or cannot serve. */
   readonly waits: boolean;
 }
 
 export type SimulatedProtocol<Message> = (world: MachineWorld<Message>) => SimulatedMachine<Message>;
 export type Simulated = Pick<ProtocolRun, 'steps' | 'meanwhile' | 'finally' | 'blocked'> & { readonly acts: number };
 
-/** Ends a machine in the middle of what it does. */
+/** Thrown to abort a machine in the middle of an action. */
 class Killed extends Error {}
 
 class Simulation<Message> {
@@ -61,7 +63,7 @@ class Simulation<Message> {
   readonly #decisions: (ProtocolDecision | null)[] = MACHINES.map(() => null);
   readonly #timers = new Map<number, () => void>();
   readonly #due: { readonly atMs: number; readonly run: () => void }[] = [];
-  /** Null until the write is asked for. */
+  /** The recorded steps. Null until the write is requested. */
   #steps: ProtocolStep[] | null = null;
   #nowMs = 0;
   #acts = 0;
@@ -126,7 +128,7 @@ class Simulation<Message> {
     throw new Killed();
   }
 
-  /** What the leader sent before the fault arrives; what is on its way to it does not. */
+  /** Messages that the leader sent before the fault still arrive. Messages in flight to the leader are lost. */
   #send(from: number, to: number, label: string | null, message: Message): void {
     const step = {
       kind: 'message' as const,
@@ -172,14 +174,21 @@ class Simulation<Message> {
   }
 }
 
-/** The same run for the same arguments. @param moment from 1 */
+/**
+ * Runs a deterministic simulation.
+ *
+ * @param moment The number of leader actions before the fault, starting at 1.
+ */
 export const simulate = <Message>(
   protocol: SimulatedProtocol<Message>,
   fault: ProtocolFault,
   moment: number,
 ): Simulated => new Simulation(protocol, fault, moment).run();
 
-/** Calls `due` when a machine is still undecided after its timeout; those of lower ids wait longer, so that one goes first. */
+/**
+ * Calls `callback` if the machine is still undecided after its timeout. Machines with lower ids wait longer, so that
+ * only one reacts at a time.
+ */
 export function onSilence<Message>(world: MachineWorld<Message>, due: () => void): void {
   world.setTimer(TIMEOUT_MS * (LEADER + 1 - world.id), () => {
     if (world.decision !== null) return;

@@ -1,4 +1,4 @@
-/** The handlers of `comparisons.*`. Must hold: nothing of it reaches an ensemble that is not marked as local. */
+/** The handlers of `comparisons.*`. They send requests only to ensembles that are marked as local. */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -19,7 +19,7 @@ import { newId } from '../../../app/service/util/ids.ts';
 import { runLockRace, type RaceParts } from './lock-race.ts';
 import { modelStore, type LockStore, type LockStoreKind, type OpenLockStore } from './lock-store.ts';
 
-/** Servers make it as long as they must. */
+/** Deliberately short, so that the servers raise it to their minimum session timeout. */
 const SESSION_TIMEOUT_MS = 1_000;
 const ANSWER_WITHIN_MS = 5_000;
 
@@ -30,7 +30,10 @@ interface ComparisonParts extends SessionParts {
   readonly tell: Tell;
 }
 
-/** With the node of a holder whose session has not yet run out. What a lost connection leaves is a container, which goes by itself. */
+/**
+ * Deletes the lock's znode and its children, including that of a holder whose session has not expired yet. If the
+ * connection is lost, only a container znode remains, which the server removes by itself.
+ */
 async function removeLock({ client }: OpenConnection, clock: Clock, path: string): Promise<void> {
   await withTimeout(
     clock,

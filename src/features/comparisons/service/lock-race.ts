@@ -1,6 +1,6 @@
 /**
- * The same holder meets the same fate with three locks, while a second client waits for each. Must hold: every time that is
- * told was measured; nothing is left behind, however it ends.
+ * Compares a database lock, a Redis lock and a ZooKeeper lock. The holder of each lock suffers the same fault while a
+ * second client waits for it. All reported times are measured, and nothing is left behind however the race ends.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -17,16 +17,22 @@ import { pause, createCancel } from '../../../core/tasks/cancel.ts';
 import type { LockStore, LockStoreKind } from './lock-store.ts';
 
 const POLL_EVERY_MS = 250;
-/** In leases. Servers end sessions at whole ticks, and the shortest session is two of them. */
+/**
+ * How long the holder keeps working, as a multiple of the lease. Servers expire sessions only at tick boundaries, and
+ * the shortest session lasts two ticks.
+ */
 const HOLDER_UNTIL = 1.75;
 const TOTAL = 2;
-/** At the least, beyond those: a short lease leaves a busy machine no time. */
+/** Extra time added to the lease-based durations, because a short lease alone is too tight on a busy machine. */
 const SLACK_MS = 700;
 
 export interface RaceParts {
   readonly clock: Clock;
   readonly random: Random;
-  /** A session as short as the servers give, or the one named. Whoever hands this in closes them. */
+  /**
+   * Opens a session with the shortest timeout that the servers allow, or resumes the given session. The provider of
+   * this function closes the sessions.
+   */
   readonly openSession: (session?: ClientOptions['session']) => Promise<ZooKeeper>;
   readonly stores: Readonly<Record<LockStoreKind, LockStore>>;
   readonly path: string;
@@ -38,7 +44,7 @@ export interface RaceParts {
 interface Running extends RaceParts {
   readonly fate: HolderFate;
   readonly race: LockRace;
-  /** Comes at the end of the race. */
+  /** Aborts when the race ends. */
   readonly signal: CancelSignal;
   readonly elapsedMs: () => number;
 }
@@ -75,7 +81,7 @@ async function raceInZooKeeper(
 ): Promise<void> {
   async function hold(): Promise<void> {
     const session = { id: holder.sessionId, password: holder.sessionPassword };
-    // To the servers a dead process and a paused one are the same: no more pings.
+    // The servers cannot distinguish a dead process from a paused one: both stop sending pings.
     if (fate !== 'slow') holder.abandon();
     if (fate === 'dies') return;
     await pause(clock, race.holderUntilMs, signal);
@@ -97,7 +103,11 @@ async function raceInZooKeeper(
   await Promise.all([hold(), wait()]);
 }
 
-/** @throws CancelledError; what the servers refuse */
+/**
+ * Runs the race for all three locks concurrently and returns the measurements.
+ *
+ * @throws CancelledError, or KeeperError if the servers reject a request.
+ */
 export async function runLockRace(parts: RaceParts, fate: HolderFate, signal: CancelSignal): Promise<LockRace> {
   const { clock, random, openSession, stores, path, acl, onProgress } = parts;
   const [holder, waiter] = await Promise.all([openSession(), openSession()]);
@@ -107,7 +117,7 @@ export async function runLockRace(parts: RaceParts, fate: HolderFate, signal: Ca
   ]);
   const leaseMs = holder.sessionTimeoutMs;
   await stores.table.tryTake('A', leaseMs);
-  // Lease and session both count from here.
+  // The lease and the session timeout both start counting here.
   const startMs = clock.monotonicMs();
   await Promise.all([stores.redis.tryTake('A', leaseMs), holder.exists(path, { signal })]);
 

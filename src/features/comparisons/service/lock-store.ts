@@ -1,24 +1,35 @@
-/** A place where a lock is one entry that only one can make: a row with a primary key, or Redis' `SET NX PX`. */
+/**
+ * Stores in which a lock is a single entry that only one client can create: a table row with a primary key, or a Redis
+ * key set with `SET NX PX`.
+ */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { LockKind } from '../contract.ts';
 
 export interface LockStore {
-  /** Name and version; null for a model. */
+  /** The name and version of the database program, or null for the in-memory model. */
   readonly program: string | null;
-  /** @returns whether the lock is the owner's now. A row has no lease. */
+  /**
+   * Tries to acquire the lock. A table row ignores `leaseMs`, because it never expires.
+   *
+   * @returns Whether `owner` now holds the lock.
+   */
   tryTake(owner: string, leaseMs: number): Promise<boolean>;
-  /** Only where it is still the owner's. */
+  /** Releases the lock if `owner` still holds it. */
   release(owner: string): Promise<void>;
   close(): Promise<void>;
 }
 
 export type LockStoreKind = Exclude<LockKind, 'zookeeper'>;
 
-/** The real program, on data of its own. @returns null where it is not installed, or does not start */
+/**
+ * Starts the real database program with its own temporary data.
+ *
+ * @returns Null if the program is not installed or fails to start.
+ */
 export type OpenLockStore = (kind: LockStoreKind) => Promise<LockStore | null>;
 
-/** What the real one does, in memory. */
+/** Creates an in-memory store that behaves like the real database program. */
 export function modelStore(kind: LockStoreKind, clock: Clock): LockStore {
   let entry: { readonly owner: string; readonly untilMs: number } | null = null;
   return {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** ZooKeeper beside its neighbours: protocols, or locks. */
+/** Compares ZooKeeper with related systems, either by consensus protocol or by lock implementation. */
 import { computed, ref } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Switch from '../../../app/view/components/base/Switch.vue';

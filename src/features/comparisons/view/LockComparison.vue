@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Three locks on one time axis: how long A has each, and when B gets in. */
+/**
+ * Shows three lock implementations on one time axis: how long client A holds each lock, and when client B acquires it.
+ */
 import { Play, Square } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import type { HolderFate, LockKind, LockRace, LockTrial } from '../contract.ts';

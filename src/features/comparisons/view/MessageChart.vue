@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What three machines sent and did, from top to bottom. Six half columns: a machine's line lies between two of them. */
+/**
+ * A sequence diagram of the messages and events of three machines. The grid has six columns, two per machine, and each
+ * machine's lifeline runs between its two columns.
+ */
 import type { ProtocolStep } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
@@ -64,7 +67,7 @@ li {
   white-space: nowrap;
 }
 
-/* The three lines. */
+/* Draws the three lifelines. */
 li::before {
   content: '';
   position: absolute;

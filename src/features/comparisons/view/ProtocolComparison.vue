@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Four protocols under the same fault, a column each: how it ended, and below it how that came. */
+/**
+ * Compares four protocols under the same fault. Each column shows the outcome of one protocol, with its sequence
+ * diagram below.
+ */
 import { computed, ref } from 'vue';
 import type { ProtocolFault, ProtocolName, ProtocolRun } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

@@ -1,4 +1,4 @@
-/** Protocols and locks side by side. */
+/** Messages for the view that compares consensus protocols and lock implementations. */
 
 export const comparisons = {
   subject: 'What is compared',

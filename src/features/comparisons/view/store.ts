@@ -1,4 +1,4 @@
-/** The runs that the view of comparisons shows. They end with the component that asked. */
+/** Runs the simulations of the Comparisons view. Their state lives as long as the component that started them. */
 
 import { onScopeDispose, shallowReactive, watch } from 'vue';
 import {
@@ -19,7 +19,11 @@ export function useProtocolRuns(fault: () => ProtocolFault) {
     failure: null,
   });
 
-  /** Answers come in the order of the calls. @param moment null: the worst */
+  /**
+   * Runs one protocol. Replies arrive in the order of the calls, so an older result cannot replace a newer one.
+   *
+   * @param moment The step at which the fault occurs, or null for the worst case.
+   */
   async function run(protocol: ProtocolName, moment: number | null): Promise<void> {
     try {
       const answer = await backend().call('comparisons.protocol', { protocol, fault: fault(), moment });

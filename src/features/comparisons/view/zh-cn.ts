@@ -1,4 +1,4 @@
-/** Protocols and locks side by side. */
+/** Messages for the view that compares consensus protocols and lock implementations. */
 
 import type * as en from './en.ts';
 import type { Same } from '../../../app/view/i18n/same.ts';

@@ -1,4 +1,4 @@
-/** Reads the settings below a path of an open connection or file. */
+/** The handler of `configuration.read`, which reads the settings below a path from an open connection or file. */
 
 import { SERVER_TRAITS } from '../../../core/model/capabilities.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';

@@ -1,6 +1,6 @@
 /**
- * All values below a path. In: nodes to be asked for one at a time. Out: those that hold a value or have no children.
- * Must hold: no more nodes are looked at than was said, few at a time; what is long is not read.
+ * Collects the settings below a path: every znode that has a value or has no children. The number of visited znodes and
+ * of concurrent requests is limited, and large values are not read.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -12,17 +12,19 @@ import { mapPooled } from '../../../core/tasks/pool.ts';
 import type { Nodes } from '../../../app/service/scan/nodes.ts';
 import { plainData } from '../../../app/service/util/plain-bytes.ts';
 
-/** Longer values are told by their size. */
+/** A larger value is not read; only its size is reported. */
 export const VALUE_BYTES_MAX = 64 * 1024;
-/** Of all values together: those behind are told by their size, too. */
+/** The limit for all values together. Once it is reached, only the sizes of further values are reported. */
 const BYTES_MAX = 16 * 1024 * 1024;
 const AT_ONCE_MAX = 16;
 
 type Found = Pick<SettingsReport, 'settings' | 'nodes' | 'requests' | 'more'>;
 
 /**
- * @param systemPath the server's own subtree, which holds no settings
- * @throws KeeperError NoNode where the path is not there; weather; CancelledError
+ * Reads the settings below `root`, breadth first.
+ *
+ * @param systemPath The server's own subtree, which holds no settings.
+ * @throws KeeperError (NoNode) if `root` does not exist, a transient error, or CancelledError.
  */
 export async function readSettings(
   nodes: Nodes,
@@ -55,16 +57,20 @@ class Reading {
   #bytes = 0;
   readonly settings: Setting[] = [];
   requests = 0;
-  /** Not there, or deleted between two requests. */
+  /** The number of znodes that did not exist, or were deleted after their parent was listed. */
   gone = 0;
-  /** A node has more children than may be looked at. */
+  /** Whether a znode was not listed because it has more children than the limit allows. */
   tooWide = false;
 
   constructor(nodes: Nodes) {
     this.#nodes = nodes;
   }
 
-  /** @returns its children */
+  /**
+   * Records the znode as a setting if it is one.
+   *
+   * @returns The paths of its children.
+   */
   async look(path: string, childrenMax: number): Promise<string[]> {
     const stat = await this.#ask(() => this.#nodes.stat(path));
     if (stat === null) this.gone++;

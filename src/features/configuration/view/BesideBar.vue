@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What the settings are compared with: the same subtree of another connection or open export, or another one of this. */
+/**
+ * Selects the subtree to compare the settings with: the same subtree on another connection or in an open export file,
+ * or another subtree on this connection.
+ */
 import { X } from '@lucide/vue';
 import { computed, onMounted, ref, watch } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';

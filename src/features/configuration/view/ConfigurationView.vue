@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * All settings below a node as one table: looked through, edited where they stand, set beside those of another ensemble.
- * What is edited waits until it is reviewed, and is then written together.
+ * Shows all settings below a znode in one table, where the user can filter them, edit them and compare them with
+ * another ensemble. Edits stay pending until the user reviews them, and are then written together.
  */
 import { Pencil } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
@@ -38,7 +38,7 @@ const selected = ref<string | null>(null);
 const comparing = ref<boolean>(false);
 const onlyDiffering = ref<boolean>(false);
 const reviewing = ref<boolean>(false);
-/** Secrets that somebody asked for, by the names of their rows. */
+/** The names of the rows whose secret values the user has revealed. */
 const revealed = ref<ReadonlySet<string>>(new Set());
 
 const own = computed(() => store.of(connectionId));

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-/** When settings were read, what it cost, and that there are more of them. */
+/** Shows when the settings were read, how many requests that took, and whether the result was truncated. */
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { NODES_MOST, type Reading } from './store.ts';
 
 defineProps<{ reading: Reading }>();
-/** With how many nodes at most; undefined: as many as before. */
+/** The `read` event carries the maximum number of znodes to read, or undefined to keep the previous limit. */
 const emit = defineEmits<{ read: [nodesMax?: number] }>();
 const { t, count } = useText();
 const { time, number } = useFormat();

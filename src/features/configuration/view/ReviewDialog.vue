@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
- * Every edit as a difference, before all are written together. Must hold: nothing is written that is not shown here; what
- * somebody else changed meanwhile waits for a decision; on production the name has to be typed.
+ * Shows every pending edit as a diff before the edits are written together. Only the edits shown here are written. The
+ * user must first resolve any conflict with another client's change, and must type the znode name on a production
+ * connection.
  */
 import { computed, ref } from 'vue';
 import { isTyped, visible } from '../../../core/model/visible-text.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One edit as the lines that differ; and, where somebody else changed the node meanwhile, what they made of it. */
+/**
+ * Shows one pending edit as a line diff. If another client has modified the znode since it was read, that client's
+ * value is shown too.
+ */
 import { X } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
@@ -13,7 +16,7 @@ import IconButton from '../../../app/view/components/base/IconButton.vue';
 import { changedLines } from '../../../core/model/line-diff.ts';
 import { isSecret } from '../../../core/values/secrets.ts';
 
-/** Of each side. */
+/** The limit applies to each side of the diff. */
 const LINES_SHOWN = 12;
 
 const { edit, root } = defineProps<{ edit: SettingEdit; root: string }>();

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One setting beside the table: its value to be edited, the same one elsewhere, and who watches it. */
+/**
+ * The side panel for one setting. It shows the value editor, the value in the compared subtree, and the sessions that
+ * watch the znode.
+ */
 import { computed, defineAsyncComponent } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
 import { nodeName } from '../../../core/model/zpath.ts';
@@ -26,7 +29,7 @@ const { connectionId, root, row, hidden, besideName } = defineProps<{
   connectionId: string;
   root: string;
   row: SettingRow;
-  /** It is a secret that nobody has asked for. */
+  /** Whether the value is a secret that the user has not revealed. */
   hidden: boolean;
   besideName: string;
 }>();
@@ -46,11 +49,11 @@ const edit = computed(() => store.of(connectionId).edits.get(path.value));
 const stored = computed(() => (row.here?.value.kind === 'read' ? row.here.value.data : null));
 const data = computed(() => (edit.value === undefined ? stored.value : edit.value.data));
 const before = computed(() => detect(edit.value?.before.data ?? stored.value));
-/** The text of the pending value, which may have been taken from another ensemble with its own BOM and line endings. */
+/** The text of the pending value. The value may come from another ensemble, with its own BOM and line endings. */
 const form = computed(() => (data.value === null ? null : readText(data.value)));
 const language = computed(() => languageOf(shownMode('auto', detect(data.value), data.value?.length ?? 0).mode));
 
-/** Why it cannot be edited here. */
+/** The reason why the value cannot be edited here, or null if it can be edited. */
 const locked = computed(() => {
   const value = row.here?.value;
   if (value === undefined) return t('configuration.detail.missing');
@@ -86,7 +89,7 @@ const canTake = computed(
     row.there?.value.kind === 'read' &&
     !isSameData(data.value, there.value),
 );
-/** A node that is missing here comes by a copy, which has a preview of its own. */
+/** A znode that exists only in the compared subtree is created by a copy job, which has its own preview. */
 const canCopy = computed(() => access.value.canWrite && row.here === null && row.there !== null);
 function copyHere(): void {
   const from = store.of(connectionId).beside;

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Who watches a node's data, asked of the servers only when a person wants to know: it costs them something. */
+/**
+ * Lists the sessions that watch a znode's data. The query puts load on the servers, so it runs only when the user
+ * requests it.
+ */
 import { computed, shallowRef } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
 import { formatId } from '../../../core/model/zxid.ts';

@@ -1,4 +1,6 @@
-/** What is known of the settings of each connection, and waits to be written. Replaced whole with each change. */
+/**
+ * Holds the loaded settings and the pending edits of each connection. The state is immutable: every change replaces it.
+ */
 
 import { shallowRef } from 'vue';
 import type { SettingsReport } from '../contract.ts';
@@ -6,7 +8,7 @@ import type { Failure } from '../../../app/contract/shapes.ts';
 import type { SettingEdits } from './setting-edits.ts';
 import { deleteEntry, setEntry } from '../../../app/view/stores/map-ref.ts';
 
-/** One subtree as it was read last. */
+/** The result of the latest read of one subtree. */
 export interface Reading {
   readonly connectionId: string;
   readonly path: string;
@@ -18,7 +20,7 @@ export interface Reading {
 
 export interface Configuration {
   readonly here: Reading | null;
-  /** What it is compared with. */
+  /** The subtree that the settings are compared with, or null if there is no comparison. */
   readonly beside: Reading | null;
   readonly edits: SettingEdits;
 }
@@ -32,7 +34,11 @@ export interface Configurations {
   readonly forget: (connectionId: string) => void;
 }
 
-/** @param onEdited told after edits came or went */
+/**
+ * Creates the registry.
+ *
+ * @param onEdited Called whenever the pending edits of a connection change.
+ */
 export function createConfigurations(onEdited: (connectionId: string, edits: SettingEdits) => void): Configurations {
   const all = shallowRef<ReadonlyMap<string, Configuration>>(new Map());
   const of = (connectionId: string): Configuration => all.value.get(connectionId) ?? NOTHING;

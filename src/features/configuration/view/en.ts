@@ -1,4 +1,7 @@
-/** The settings below a node as one table, changed together and compared with those of another ensemble. */
+/**
+ * Messages for the Configuration view, which edits the values of a subtree as one table and compares them with another
+ * ensemble.
+ */
 
 export const configuration = {
   title: {

@@ -1,4 +1,4 @@
-/** Where the same subtree is on another connection: each shows its nodes below a root of its own. Pure. */
+/** Translates a path between two connections that may have different chroots. */
 
 interface Rooted {
   readonly chroot: string;
@@ -7,7 +7,10 @@ interface Rooted {
 const whole = (path: string, root: Rooted | undefined): string =>
   `${root?.chroot === '/' ? '' : (root?.chroot ?? '')}${path === '/' ? '' : path}` || '/';
 
-/** The path there; the same text where what is shown there does not have it. */
+/**
+ * Returns the path of the same znode as the target connection sees it. If the znode is outside the target's chroot,
+ * returns `path` unchanged.
+ */
 export function samePathIn(path: string, here: Rooted | undefined, there: Rooted | undefined): string {
   const wanted = whole(path, here);
   const above = whole('/', there);

@@ -1,6 +1,6 @@
 /**
- * Edits of settings that wait to be written together. Pure: each function takes edits and gives the next ones. Must hold: an
- * edit that changes nothing is none; one whose node somebody else has changed is not written before a person decided.
+ * Pure functions that update the pending edits of settings. An edit that changes nothing is dropped. An edit that
+ * conflicts with another client's change is not written until the user resolves the conflict.
  */
 
 import type { Setting } from '../contract.ts';
@@ -8,7 +8,7 @@ import type { Stat } from '../../../core/model/stat.ts';
 
 export type SettingData = Uint8Array<ArrayBuffer> | null;
 
-/** A node as it was read. */
+/** The data and stat of a znode at the time it was read. */
 export interface SettingNow {
   readonly data: SettingData;
   readonly stat: Stat;
@@ -16,16 +16,22 @@ export interface SettingNow {
 
 export interface SettingEdit {
   readonly path: string;
-  /** What it was made from. */
+  /** The znode state on which the edit is based. */
   readonly before: SettingNow;
   readonly data: SettingData;
-  /** What somebody else made of it meanwhile (null: deleted it); undefined: nobody did. */
+  /**
+   * The znode after a conflicting change by another client. It is null if the znode was deleted, and undefined if there
+   * is no conflict.
+   */
   readonly theirs: SettingNow | null | undefined;
 }
 
 export type SettingEdits = ReadonlyMap<string, SettingEdit>;
 
-/** Null is no data; what is typed and taken away again leaves none, and not zero bytes. */
+/**
+ * Compares two values, and treats null as equal to zero bytes. So typing into a null value and deleting the text again
+ * is not an edit.
+ */
 export function isSameData(one: SettingData, other: SettingData): boolean {
   const a = one ?? new Uint8Array(0);
   const b = other ?? new Uint8Array(0);
@@ -35,7 +41,7 @@ export function isSameData(one: SettingData, other: SettingData): boolean {
 const isSameNode = (one: Stat, other: Stat): boolean =>
   one.version === other.version && one.czxid === other.czxid && one.ctime === other.ctime;
 
-/** The value as it was read; null where it was not. */
+/** Returns the data and stat of a setting, or null if its value was not read. */
 export const nowOf = ({ stat, value }: Setting): SettingNow | null =>
   stat === null || value.kind !== 'read' ? null : { data: value.data, stat };
 
@@ -54,7 +60,11 @@ export function withoutEdits(edits: SettingEdits, paths: Iterable<string>): Sett
   return next;
 }
 
-/** Sets edits beside nodes as they are now. @param found null: it is gone */
+/**
+ * Compares the edits with the current znodes. Drops the edits that are already applied, and marks the conflicts.
+ *
+ * @param currentNodes The current state of each path, or null for a deleted znode.
+ */
 export function reconciled(edits: SettingEdits, found: Iterable<readonly [string, SettingNow | null]>): SettingEdits {
   const next = new Map(edits);
   for (const [path, now] of found) {
@@ -66,7 +76,10 @@ export function reconciled(edits: SettingEdits, found: Iterable<readonly [string
   return next;
 }
 
-/** A person has seen what somebody else wrote, and wants the edit over that and nothing newer. */
+/**
+ * Resolves a conflict in favour of the user's edit. The edit will overwrite the version that the user has seen, but not
+ * a newer one.
+ */
 export function withMine(edits: SettingEdits, path: string): SettingEdits {
   const edit = edits.get(path);
   return edit?.theirs == null ? edits : new Map(edits).set(path, { ...edit, before: edit.theirs, theirs: undefined });

@@ -1,18 +1,22 @@
-/** How settings are read: a bounded number of nodes, once somebody asks, of one side or of the other. */
+/** Loads a limited number of settings on demand, for either the main subtree or the compared subtree. */
 
 import type { SettingsReport } from '../contract.ts';
 import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
 import type { Configurations, Reading } from './configuration-state.ts';
 import { nowOf, reconciled, type SettingNow } from './setting-edits.ts';
 
-/** Nodes that are looked at unasked, and when a person wants more. */
+/** The number of znodes that are read at first. The user can raise the limit to `MAX_CONFIG_NODE_LIMIT`. */
 export const NODES_FIRST = 1_000;
 export const NODES_MOST = 20_000;
 
 type Side = 'here' | 'beside';
 
 export interface SettingReading {
-  /** Reads one side again. @param nodesMax at most so many nodes; left out: as before */
+  /**
+   * Reloads one side of the comparison.
+   *
+   * @param nodesMax The maximum number of znodes to read. It defaults to the previous limit.
+   */
   readonly read: (connectionId: string, side: Side, nodesMax?: number) => Promise<void>;
   readonly stop: (connectionId: string, side: Side) => void;
 }
@@ -42,7 +46,7 @@ export function createSettingReading({ of, put }: Configurations): SettingReadin
       const reader = new AbortController();
       readers.set(key, reader);
       const most = nodesMax ?? asked.nodesMax;
-      // One that was stopped, or overtaken by another, has nothing more to say.
+      // A read that was stopped or replaced by a newer read must not update the state.
       const tell = (part: Partial<Reading>): boolean => {
         const isLast = readers.get(key) === reader;
         if (isLast) put(connectionId, { [side]: { ...asked, nodesMax: most, ...part } });

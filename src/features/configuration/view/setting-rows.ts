@@ -1,4 +1,4 @@
-/** The rows of the table of settings: those of one subtree, or of two side by side. Pure. */
+/** Builds the rows of the settings table, for one subtree or for two subtrees side by side. */
 
 import { joinPath } from '../../../core/model/zpath.ts';
 import { withoutSecrets } from '../../../core/values/secrets.ts';
@@ -8,15 +8,18 @@ import type { Setting } from './store.ts';
 import { isSameData, type SettingData, type SettingEdits } from './setting-edits.ts';
 
 export interface SettingRow {
-  /** Relative to the subtree; empty for the node at its top. */
+  /** The path relative to the subtree. It is empty for the root of the subtree. */
   readonly name: string;
   readonly here: Setting | null;
   readonly there: Setting | null;
-  /** Null where one of them was not read whole. */
+  /**
+   * Whether the two sides differ. It is null if there is no comparison, or if a value was not read and the sizes do not
+   * decide it.
+   */
   readonly differs: boolean | null;
 }
 
-/** What a value says in one line, or why it does not. */
+/** A one-line summary of a value, or the reason why there is none. */
 export type Line =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'none' | 'binary' | 'long' | 'denied' | 'hidden' };
@@ -27,10 +30,14 @@ const UNPACKED_BYTES_MAX = 256 * 1024;
 const relative = (root: string, path: string): string =>
   path === root ? '' : path.slice(root === '/' ? 1 : root.length + 1);
 
-/** The absolute path of a row. */
+/** Returns the absolute znode path of a row. */
 export const pathOf = (root: string, name: string): string => (name === '' ? root : joinPath(root, name));
 
-/** Both sides by their names, in natural order. @param there null: nothing is compared */
+/**
+ * Joins the settings of both subtrees by relative path, and sorts the rows in natural order.
+ *
+ * @param there The compared subtree, or null if there is no comparison.
+ */
 export function rowsOf(
   here: { readonly root: string; readonly settings: readonly Setting[] },
   there: typeof here | null,
@@ -62,13 +69,17 @@ function differs(one: Setting | null, other: Setting | null): boolean | null {
   return true;
 }
 
-/** @param hides it is named like a secret, and nobody asked for it */
+/**
+ * Summarizes a value in one line.
+ *
+ * @param isHidden Whether the znode is named like a secret and the user has not revealed it.
+ */
 export function lineOf(data: SettingData, hides: boolean): Line {
   if (data === null || data.length === 0) return { kind: 'none' };
   if (hides) return { kind: 'hidden' };
   const { text, labels } = valueText(data, { bytesMax: UNPACKED_BYTES_MAX });
   if (text === null) return { kind: 'binary' };
-  // Before the lines are joined: a secret ends where its line does.
+  // Mask secrets before joining the lines, because a secret ends at the end of its line.
   const line = withoutSecrets(text.slice(0, 4 * LINE_UNITS_MAX))
     .replace(/\s+/g, ' ')
     .trim()
@@ -83,7 +94,7 @@ export function settingLine(setting: Setting | null, edits: SettingEdits, hides:
   return setting.value.kind === 'read' ? lineOf(setting.value.data, hides) : { kind: setting.value.kind };
 }
 
-/** Rows whose name or shown values have the words. What is hidden is not found by its value. */
+/** Returns the rows whose name or visible value contains the filter text. Hidden values are not searched. */
 export function matching(
   rows: readonly SettingRow[],
   typed: string,

@@ -1,4 +1,4 @@
-/** How settings are edited, looked at again before they are written, and written together. */
+/** Records edits of settings, checks them for conflicts, and writes them together. */
 
 import type { Setting } from '../contract.ts';
 import type { ValuesOutcome } from '../../bulk-edit/contract.ts';
@@ -21,11 +21,20 @@ const READS_AT_ONCE = 8;
 export interface SettingWriting {
   readonly edit: (connectionId: string, path: string, data: SettingData) => void;
   readonly giveUp: (connectionId: string, paths: Iterable<string>) => void;
-  /** The edit goes over what somebody else wrote meanwhile, and over nothing newer. */
+  /** Resolves a conflict so that the edit overwrites the other client's version, but not a newer one. */
   readonly keepMine: (connectionId: string, path: string) => void;
-  /** Reads the edited nodes again, so that what is reviewed is what will be written over. @throws ApiError */
+  /**
+   * Reads the edited znodes again, so that the user reviews the values that will really be overwritten.
+   *
+   * @throws ApiError
+   */
   readonly check: (connectionId: string) => Promise<void>;
-  /** Writes all edits together. @returns what became of them @throws ApiError, after which some may have been written */
+  /**
+   * Writes all pending edits together.
+   *
+   * @returns Which edits were written, and which conflicted or were rejected.
+   * @throws ApiError if the call fails. Some edits may have been written even then.
+   */
   readonly write: (connectionId: string) => Promise<ValuesOutcome>;
   readonly isWriting: (connectionId: string) => boolean;
 }
@@ -107,7 +116,7 @@ function settle(
   return { ...outcome, written, changed: outcome.changed.filter(({ path }) => edits.has(path)) };
 }
 
-/** What stands in a few nodes now, in the table and beside their edits. */
+/** Stores freshly read znodes in the table, and checks the pending edits against them. */
 function take({ of, put }: Configurations, connectionId: string, found: ReadonlyMap<string, SettingNow | null>): void {
   const { here, edits } = of(connectionId);
   const settings = here?.report?.settings.flatMap((setting): Setting[] => {
@@ -123,7 +132,7 @@ function take({ of, put }: Configurations, connectionId: string, found: Readonly
   put(connectionId, { ...table, edits: reconciled(edits, found) });
 }
 
-/** Null: it is gone. */
+/** Reads a znode. Returns null if it no longer exists. */
 async function valueNow(connectionId: string, path: string): Promise<SettingNow | null> {
   try {
     return await backend().call('node.read', { connectionId, path, watch: false });

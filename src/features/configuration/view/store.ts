@@ -1,6 +1,6 @@
 /**
- * The settings below a node of each connection, the edits that wait to be written together, and the same settings of another
- * ensemble beside them. They are read when somebody asks for them, and again after this app wrote there.
+ * Holds, for each connection, the settings below a znode, the pending edits and the compared subtree. The settings are
+ * loaded on demand, and reloaded after this app writes to that subtree.
  */
 
 import { defineStore } from 'pinia';
@@ -34,11 +34,11 @@ export const useConfigurationStore = defineStore('configuration', () => {
     for (const side of ['here', 'beside'] as const) stop(connectionId, side);
     state.forget(connectionId);
   });
-  // The workbench has asked.
+  // The workbench has already asked the user to confirm discarding the edits.
   onTabClosed((connectionId, path) => {
     if (path === 'configuration') put(connectionId, { edits: new Map() });
   });
-  // An undo, a job or a save of one node: the table must not show what was before.
+  // Reload after an undo, a job or a single-znode save, so that the table does not show stale values.
   backend().on('history.operation', ({ profileId, path, state: now }) => {
     for (const [id, { here }] of now === 'kept' ? [] : state.all()) {
       const isHere = here !== null && (isWithin(path, here.path) || isWithin(here.path, path));
@@ -46,7 +46,7 @@ export const useConfigurationStore = defineStore('configuration', () => {
     }
   });
 
-  /** Shows what is below a node. Edits stay, wherever they are. */
+  /** Opens the view on the subtree at `path`. Pending edits are retained, even those outside that subtree. */
   function show(connectionId: string, path: string): void {
     if (of(connectionId).here?.path !== path) put(connectionId, { here: unread(connectionId, path), beside: null });
     const desk = workbench.desk(connectionId);
@@ -55,24 +55,30 @@ export const useConfigurationStore = defineStore('configuration', () => {
     void read(connectionId, 'here');
   }
 
-  /** Sets another subtree beside it; null: none. */
+  /** Compares the settings with another subtree. Pass null to end the comparison. */
   function compare(connectionId: string, other: { readonly connectionId: string; readonly path: string } | null): void {
     stop(connectionId, 'beside');
     put(connectionId, { beside: other === null ? null : unread(other.connectionId, other.path) });
     void read(connectionId, 'beside');
   }
 
-  /** Where this connection keeps settings, as far as its overview has found them. */
+  /** Returns the paths of the configuration subtrees that the Overview has detected on this connection. */
   const places = (connectionId: string): readonly string[] =>
     configurationPathSources.items.flatMap((listPaths) => listPaths(connectionId));
 
-  /** What the view begins with: the node that it showed last, else the only place that there is. */
+  /**
+   * Returns the path to show when the view opens: the one shown last, or else the only detected configuration subtree.
+   */
   function firstPlace(connectionId: string): string | null {
     const [only = null, second] = places(connectionId);
     return workbench.desk(connectionId)?.configuration ?? (second === undefined ? only : null);
   }
 
-  /** Asks all servers who watches a node, which may slow them down. @throws ApiError */
+  /**
+   * Queries all servers for the sessions that watch a znode. This can slow the servers down.
+   *
+   * @throws ApiError
+   */
   const watchersOf = (connectionId: string, path: string): Promise<NodePeople> =>
     backend().call('sessions.who', { connectionId, path, watchers: true });
 

@@ -1,4 +1,7 @@
-/** The settings below a node. */
+/**
+ * Messages for the Configuration view, which edits the values of a subtree as one table and compares them with another
+ * ensemble.
+ */
 
 import type { configuration as en } from './en.ts';
 import type { Same } from '../../../app/view/i18n/same.ts';

@@ -33,7 +33,7 @@ const OTHER_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
   ['--connect-timeout', ['--timeout']],
   ['--tunnel', ['--ssh']],
 ]);
-/** What people who know zkCli try first. */
+/** Commands that zkCli users are likely to try first. Zooscope offers them in `zooscope sh`. */
 const OF_THE_CONSOLE = [
   'ls',
   'get',

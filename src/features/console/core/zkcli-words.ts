@@ -8,7 +8,10 @@ import type { CommandWord, CommandWords } from '../../../core/model/command-word
 /** Java's `\s` covers only ASCII whitespace. */
 const isSpace = (char: string): boolean => char !== '' && ' \t\n\v\f\r'.includes(char);
 
-/** zkCli strips quotes with a pattern whose `.` does not match these, so it keeps the quotes around them. */
+/**
+ * zkCli strips quotes with a regular expression whose `.` does not match these characters. An argument that contains
+ * one keeps its quotes.
+ */
 const JAVA_LINE_TERMINATOR = /[\u0085\u2028\u2029]/;
 
 /** Splits one line into arguments. `offset` is the position of the line in a longer text. */
@@ -21,7 +24,8 @@ export function splitZkCliLine(line: string, offset = 0): CommandWord[] {
     const isQuote = first === '"' || first === "'";
     const closing = isQuote ? line.indexOf(first, start + 1) : -1;
     if (closing < 0 && (isQuote || first === '')) {
-      // zkCli drops an unclosed quote, unless whitespace is left over before it. Then the argument starts there.
+      // zkCli drops an unclosed quote, unless unconsumed whitespace precedes it. In that case the argument starts at
+      // the last whitespace character.
       if (start === at) {
         at++;
         continue;

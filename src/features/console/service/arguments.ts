@@ -1,13 +1,22 @@
-/** The words of a command, read by its line of usage: that line is the only place where its flags and words are named. */
+/**
+ * Parses the arguments of a command according to its usage string, which is the only definition of its flags and
+ * positional parameters.
+ */
 
 import type { CommandWord } from '../../../core/model/command-words.ts';
 import { dropPrefix } from '../../../core/model/windows-words.ts';
 import { misuse } from './console-error.ts';
 
 export interface Usage {
-  /** `[-s]` a flag, `[-t ttl]` one with a value, `path` a word, `[data]` one that may be left out, `path...` all that follow. */
+  /**
+   * The usage string. `[-s]` is a flag, `[-t ttl]` a flag with a value, `path` a required argument, `[data]` an
+   * optional one, and `path...` takes all remaining arguments.
+   */
   readonly usage: string;
-  /** Words behind those, as zk_shell and zkCli 3.4 take them: by their place, or as `name=value`. */
+  /**
+   * Further optional arguments, accepted for compatibility with zk_shell and zkCli 3.4. They are given by position or
+   * as `name=value`.
+   */
   readonly older?: string;
 }
 
@@ -18,14 +27,14 @@ export interface Slot {
 }
 
 export interface Syntax {
-  /** Whether each takes a value. */
+  /** Maps each flag to whether it takes a value. */
   readonly flags: ReadonlyMap<string, boolean>;
   readonly slots: readonly Slot[];
 }
 
-/** Every command takes them. */
+/** The flags that every command accepts. */
 const COMMON_FLAGS = '[--json] [--yes] [-y] [--dry-run]';
-/** People's own text stands here: `version=3` is a value, and no label. */
+/** These parameters hold arbitrary user text, so `version=3` is a literal value there and not a named argument. */
 const FREE_TEXT = new Set(['data', 'value', 'content']);
 const TRUTHS = new Map([
   ['true', true],
@@ -50,7 +59,7 @@ export class Arguments {
   readonly #given = new Map<string, CommandWord[]>();
   readonly #slots: Slot[];
 
-  /** @throws ConsoleError for a flag or a word that the syntax does not have */
+  /** @throws ConsoleError if a flag is unknown or there are too many arguments. */
   constructor({ flags, slots }: Syntax, words: readonly CommandWord[]) {
     this.#slots = [...slots];
     let flagsEnded = false;
@@ -63,12 +72,12 @@ export class Arguments {
     }
   }
 
-  /** What one more word would be. */
+  /** The parameter that the next positional argument would fill. */
   get nextSlot(): Slot | undefined {
     return this.#slots[0];
   }
 
-  /** The first word that is needed and not there. */
+  /** The name of the first required parameter that has no argument. */
   get missing(): string | undefined {
     return this.#slots.find(({ name, required }) => required && !this.has(name))?.name;
   }
@@ -85,17 +94,19 @@ export class Arguments {
     return this.words(name).map(({ text }) => text);
   }
 
-  /** The first of these that was given. */
+  /**
+   * Returns the argument for the first of these names that was given. If it was given several times, the last one wins.
+   */
   word(...names: readonly string[]): CommandWord | undefined {
     return names.flatMap((name) => this.words(name).slice(-1))[0];
   }
 
-  /** Empty where none was given. */
+  /** Returns the text of the first of these arguments that was given, or an empty string. */
   text(...names: readonly string[]): string {
     return this.word(...names)?.text ?? '';
   }
 
-  /** Whether one of these flags is there, or one of these words says true. */
+  /** Returns whether one of these flags is present, or one of these boolean arguments is true. */
   on(...names: readonly string[]): boolean {
     return names
       .filter((name) => this.has(name))
@@ -132,7 +143,11 @@ export class Arguments {
     if (!slot.many) this.#slots.splice(this.#slots.indexOf(slot), 1);
   }
 
-  /** @returns how many of the following words it took */
+  /**
+   * Records a flag, or a group of one-letter flags such as `-se`.
+   *
+   * @returns The number of following arguments that were consumed as its value.
+   */
   #flag(flags: Syntax['flags'], word: CommandWord, following: CommandWord | undefined): number {
     const [, flag = '', value] = /^([^=]+)(?:=([^]*))?$/.exec(word.text) ?? [];
     if (flags.get(flag) === true) {

@@ -1,4 +1,7 @@
-/** What may follow what is typed: commands, flags, and names from the live tree. Must hold: a very wide node is not listed for it. */
+/**
+ * Tab completion for command names, flags and znode names. A znode with very many children is never listed for
+ * completion.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ConsoleOffers } from '../contract.ts';
@@ -28,12 +31,15 @@ export class Completer {
     this.#state = state;
   }
 
-  /** The tree may have changed. */
+  /** Discards the cached child list, because the tree may have changed. */
   forget(): void {
     this.#listing = null;
   }
 
-  /** Offers nothing where the line is wrong, or the server does not tell. */
+  /**
+   * Returns the completions for the end of `text`. The list is empty if the line is invalid or the server does not
+   * reply in time.
+   */
   async offers(text: string, signal: CancelSignal): Promise<ConsoleOffers> {
     const { quoting } = this.#state;
     const { commands, open } = splitByMode(text, quoting);
@@ -49,7 +55,7 @@ export class Completer {
         (own) => this.#candidates(before, typed, own),
         [],
       );
-      // With the last one, what the offers have in common is what all have in common.
+      // Keep the last candidate, so that the truncated list has the same common prefix as the full sorted list.
       const offered =
         fitting.length > OFFERS_MAX ? [...fitting.slice(0, OFFERS_MAX - 1), ...fitting.slice(-1)] : fitting;
       const partial = { source: text.slice(start), text: typed, open, quoting };
@@ -70,7 +76,7 @@ export class Completer {
     const names = await this.#children(this.#resolve(folder), signal);
     const found = fitting(names.map((name) => folder + this.#spellName(name, typed.slice(folder.length))));
     if (found.length !== 1 || found[0] !== typed) return found;
-    // A whole name goes on with a slash, where there is something below it.
+    // If the name is already complete and the znode has children, append a slash.
     return (await this.#count(this.#resolve(typed), signal)) > 0 ? [`${typed}/`] : found;
   }
 
@@ -78,7 +84,10 @@ export class Completer {
     return resolvePath(this.#state.directory, this.#state.quoting === 'zkcli' ? visible(typed) : typed);
   }
 
-  /** A name as it is displayed, except for a start that the user typed literally and that is read back correctly. */
+  /**
+   * Returns a name in its escaped display form. A prefix that the user typed literally stays unescaped if it still
+   * parses to the same name.
+   */
   #spellName(name: string, typed: string): string {
     if (this.#state.quoting === 'zkcli') return name;
     const displayed = visible(name);

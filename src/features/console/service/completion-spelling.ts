@@ -1,18 +1,18 @@
-/** Spells a completion so that the console reads it back as exactly the offered name. */
+/** Quotes and escapes a completion so that the console parses it back to exactly the suggested name. */
 
 import { splitByMode, type QuotingMode } from './quoting.ts';
 
 export interface PartialWord {
-  /** The word as it was typed, with its quotes. */
+  /** The argument as it was typed, with its quotes. */
   readonly source: string;
-  /** The word as the console reads it. */
+  /** The argument after quotes and escapes have been removed. */
   readonly text: string;
-  /** The quote that is still open. */
+  /** The quote character that has not been closed yet, or null. */
   readonly open: string | null;
   readonly quoting: QuotingMode;
 }
 
-/** Extends a partial word to `candidate`. Returns null if no extension is read as `candidate`. */
+/** Extends a partial argument so that it parses as `candidate`. Returns null if no extension does. */
 export function spellCompletion(word: PartialWord, candidate: string): string | null {
   const spellings = spellRest(word, candidate.slice(word.text.length)).map((rest) => word.source + rest);
   return spellings.find((spelling) => isReadAs(spelling, candidate, word.quoting)) ?? null;

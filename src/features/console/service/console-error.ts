@@ -1,4 +1,4 @@
-/** How a command fails, and how each failure is said. */
+/** The errors of console commands, and their conversion to messages for the user. */
 
 import { UnsupportedError } from '../../../core/model/capabilities.ts';
 import { KeeperError, ZooError } from '../../../core/model/errors.ts';
@@ -7,7 +7,10 @@ import { CONFIG_PATH } from '../../../core/model/zpath.ts';
 import { ValueError } from '../../../core/values/value-error.ts';
 import { isTextKey, textIn, type ConsoleLanguage, type TextKey, type TextValues } from './texts/texts.ts';
 
-/** `failed`: refused, or not all of it was done; `usage`: nothing was sent. */
+/**
+ * How a command ended. `failed` means that it was rejected or only partly done, and `usage` that it was invalid and
+ * nothing was sent.
+ */
 export type Outcome = 'done' | 'failed' | 'usage' | 'unreached' | 'cancelled';
 
 export class ConsoleError extends Error {
@@ -31,14 +34,16 @@ export const refusal = (key: TextKey, params?: TextValues): ConsoleError => new 
 
 export interface Explained {
   readonly outcome: Outcome;
-  /** For programs. */
+  /** The machine-readable error code in JSON output. */
   readonly code: string;
   readonly message: string;
 }
 
 /**
- * @param writeStarted whether the failed command may have sent a write
- * @throws what is neither a ConsoleError nor a ZooError: a bug
+ * Converts an error to an outcome, a code and a translated message.
+ *
+ * @param writeStarted Whether the failed command may have sent a write.
+ * @throws The error itself if it is of an unexpected type, which indicates a bug.
  */
 export function explain(error: unknown, language: ConsoleLanguage, writeStarted = false): Explained {
   if (error instanceof ConsoleError) {
@@ -66,7 +71,10 @@ export function explain(error: unknown, language: ConsoleLanguage, writeStarted 
   return { outcome: kind === 'usage' ? 'usage' : 'failed', code, message: said };
 }
 
-/** The error's own message is English. A feature without a text of its own has the name of its operation. */
+/**
+ * Translates an UnsupportedError, whose own message is in English. A feature without a translation is shown by the name
+ * of its operation.
+ */
 function explainUnsupported({ feature, message, reason }: UnsupportedError, language: ConsoleLanguage): string {
   if (language === 'en') return message;
   const key = `feature.${feature}`;

@@ -1,10 +1,13 @@
-/** Saves values to files. */
+/** Saves znode values to local files. */
 
 import { UsageError } from '../../../core/model/errors.ts';
 import { refusal } from './console-error.ts';
 import type { Invocation } from './invocation.ts';
 
-/** A bad file name stays a usage error. A full or failing disk is reported as a failed command. */
+/**
+ * Writes a value to a file. An invalid file name is a usage error, but a full or failing disk is reported as a failed
+ * command.
+ */
 export async function saveValue(call: Invocation, file: string, data: Uint8Array): Promise<void> {
   try {
     await call.host.machine.writeFile(file, data);

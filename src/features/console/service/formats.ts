@@ -1,4 +1,4 @@
-/** Results as zkCli prints them, and as JSON. */
+/** Formats command results as zkCli prints them, and as JSON. */
 
 import { toBase64 } from '../../../core/base/base64.ts';
 import { toHex } from '../../../core/base/bytes.ts';
@@ -10,17 +10,17 @@ import { formatId } from '../../../core/model/zxid.ts';
 import type { ConsoleMachine } from './ports.ts';
 import type { Fields } from './ports.ts';
 
-/** A node, as its path or under another text. */
+/** Creates an output segment that refers to a znode. It shows `text`, which defaults to the path. */
 export const pathPart = (path: string, text = path): ConsolePart => ({ text: visible(text), path });
 
-/** `[a, b]` */
+/** Formats the items as `[a, b]`. */
 export function listParts(items: readonly ConsolePart[]): ConsolePart[] {
   return [{ text: '[' }, ...items.flatMap((item, at) => (at === 0 ? [item] : [{ text: ', ' }, item])), { text: ']' }];
 }
 
 export const statFields = (stat: Stat): Fields => ({ ...stat, ctime: Number(stat.ctime), mtime: Number(stat.mtime) });
 
-/** StatPrinter's lines. */
+/** Formats a stat with the same lines as zkCli's StatPrinter. */
 export function statText(stat: Stat, machine: ConsoleMachine): string {
   return Object.entries({
     cZxid: formatId(stat.czxid),
@@ -39,7 +39,7 @@ export function statText(stat: Stat, machine: ConsoleMachine): string {
     .join('\n');
 }
 
-/** Offset, sixteen bytes and their letters in each line. */
+/** Formats a hex dump. Each line has the offset, 16 bytes in hex, and the same bytes as ASCII. */
 export function hexText(data: Uint8Array): string {
   return Array.from({ length: Math.ceil(data.length / 16) }, (_, line) => {
     const bytes = data.subarray(line * 16, line * 16 + 16);
@@ -48,7 +48,7 @@ export function hexText(data: Uint8Array): string {
   }).join('\n');
 }
 
-/** `data` for text and for no value, else `base64`. */
+/** Returns `{ data }` for a null or UTF-8 value, and `{ base64 }` for any other value. */
 export function valueFields(data: Uint8Array | null): Fields {
   const text = data && utf8Text(data);
   return data === null || text !== null ? { data: text } : { base64: toBase64(data) };

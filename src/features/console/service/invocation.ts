@@ -1,4 +1,4 @@
-/** One command while it runs: its words, its session, and how it prints. */
+/** The context of one running console command: its arguments, its session and its output. */
 
 import { invariant } from '../../../core/base/invariant.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -18,33 +18,44 @@ import { textIn, type TextKey, type TextValues } from './texts/texts.ts';
 
 export interface ConsoleCommand extends Usage {
   readonly aliases?: readonly string[];
-  /** What it needs: a session that stands (left out), one that may write, only the way to the servers, or nothing. */
+  /**
+   * What the command requires. The default is a connected session. `write` also requires that it is not read-only,
+   * `servers` requires only a route to the servers, and `nothing` requires no session.
+   */
   readonly needs?: 'write' | 'servers' | 'nothing';
   readonly run: (call: Invocation) => Promise<void> | void;
 }
 
-/** Commands by their names, each of which has its line of help. */
+/** Console commands by name. The type allows only names that have a `help.*` text. */
 export type CommandGroup = {
   readonly [Key in TextKey as Key extends `help.${infer Name}` ? Name : never]?: ConsoleCommand;
 };
 
-/** What a command hands on to those that it runs. */
+/** The state that a command passes on to the commands that it runs. */
 export interface Scope {
   readonly signal: CancelSignal;
   readonly output: ConsoleOutput;
   readonly flags: ShellState['flags'];
-  /** Of commands within commands. */
+  /** The nesting depth, for commands that run other commands. */
   readonly depth: number;
 }
 
-/** The shell, as far as commands call on it. */
+/** The part of the shell that commands can call. */
 export interface Interpreter {
   readonly state: ShellState;
-  /** Reads one command without running it. @throws ConsoleError */
+  /**
+   * Parses one command without running it.
+   *
+   * @throws ConsoleError if the command is invalid or the session that it needs is unavailable.
+   */
   prepare(words: readonly CommandWord[], scope: Scope): Promise<Invocation>;
   /** Runs one command that is already split into arguments. */
   runCommand(words: readonly CommandWord[], scope: Scope): Promise<void>;
-  /** @throws what its first failing command throws */
+  /**
+   * Parses and runs a text of one or more commands.
+   *
+   * @throws The error of the first command that fails.
+   */
   execute(text: string, scope: Scope): Promise<void>;
 }
 
@@ -103,22 +114,22 @@ export class Invocation {
     return this.session.client;
   }
 
-  /** For a read: cancelled with the command, and with a watch where one is asked for. */
+  /** The options for a read request: the command's cancel signal, and a watcher if `-w` was given. */
   get reading(): ReadOptions {
     return { signal: this.signal, watch: this.args.on('-w', 'watch') ? this.state.watcher : undefined };
   }
 
-  /** The node that is read; the current one where none is named. */
+  /** Resolves the path of a znode to read. The default is the current directory. */
   path(typed = this.args.text('path')): string {
     return resolvePath(this.state.directory, this.#protectEscapes(typed));
   }
 
-  /** The node that is written. */
+  /** Resolves the path of a znode to write. Unlike `path`, it rejects empty path segments. */
   target(typed = this.args.text('path')): string {
     return resolveTarget(this.state.directory, this.#protectEscapes(typed));
   }
 
-  /** An argument that names a local file. On Windows, its backslashes are separators and not escapes. */
+  /** Returns an argument as a local file name. On Windows, its backslashes are separators and not escapes. */
   fileName(name: string): string {
     const word = this.args.word(name);
     return word === undefined ? '' : toFileName(word, this.host.machine.platform);
@@ -133,13 +144,15 @@ export class Invocation {
     return textIn(this.state.language, key, values);
   }
 
-  /** One result, for people and for programs; either is null where they get none. */
+  /**
+   * Prints one result: `fields` with `--json`, otherwise `printed`. Nothing is printed if the selected form is null.
+   */
   result(printed: Printed | null, fields: Fields | null, kind: 'data' | 'event' = 'data'): void {
     const line = this.scope.flags.json ? fields && jsonText(fields) : printed;
     if (line !== null) this.print(kind, line);
   }
 
-  /** What `-s` adds for people; programs always get the stat. */
+  /** Prints the stat as text if `-s` was given. JSON results always include the stat, so nothing is added to them. */
   printStat(stat: Stat, wanted = this.args.on('-s')): void {
     if (wanted) this.result(statText(stat, this.host.machine), null);
   }
@@ -162,13 +175,13 @@ export class Invocation {
     this.print('note', [{ text: this.text(key, values), strong: true }]);
   }
 
-  /** Said once, and only to a person. */
+  /** Prints a hint at most once per console, and only in interactive use. */
   hint(key: TextKey): void {
     if (this.output.canAsk && !this.state.said.has(key)) this.note(key);
     this.state.said.add(key);
   }
 
-  /** Says now and then how many nodes are through. */
+  /** Reports the number of znodes processed so far, at most once per PROGRESS_INTERVAL_MS. */
   progress(nodes: number): void {
     const nowMs = this.host.clock.monotonicMs();
     if (nowMs - this.#progressAtMs < PROGRESS_EVERY_MS) return;

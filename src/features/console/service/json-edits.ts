@@ -1,8 +1,13 @@
-/** JSON changed at one place. Must hold: the rest stays to the letter, a 64-bit number and the layout too. */
+/**
+ * Edits JSON text in place. Everything outside the edit stays exactly the same, including 64-bit numbers and
+ * whitespace.
+ */
 
 import { fieldsAt, type JsonNode, type JsonPath } from '../../../core/filter/json-path.ts';
 
-/** The field at a definite path. Of duplicate keys it takes the last, as JSON parsers do. */
+/**
+ * Returns the field at a JSON path without wildcards. If a key is duplicated, the last one wins, as in JSON parsers.
+ */
 export function fieldAt(root: JsonNode, path: JsonPath): JsonNode | undefined {
   let node: JsonNode | undefined = root;
   for (const step of path) node = node && fieldsAt(node, [step]).at(-1);
@@ -12,7 +17,7 @@ export function fieldAt(root: JsonNode, path: JsonPath): JsonNode | undefined {
 const endOf = ({ offset, length }: JsonNode): number => offset + length;
 export const sourceOf = (text: string, node: JsonNode): string => text.slice(node.offset, endOf(node));
 
-/** With one more item or member, set off as the last one is. */
+/** Appends an array item or object member, with the same leading whitespace as the last existing one. */
 export function withMember(text: string, parent: JsonNode, member: string): string {
   const last = parent.children?.at(-1);
   if (last === undefined) return text.slice(0, parent.offset + 1) + member + text.slice(parent.offset + 1);
@@ -21,9 +26,9 @@ export function withMember(text: string, parent: JsonNode, member: string): stri
 }
 
 /**
- * Sets the field at a definite path, and creates the missing objects above it.
+ * Sets the field at a JSON path without wildcards, and creates any missing parent objects.
  *
- * @returns null if that would need a new array item, or a member of something that is not an object
+ * @returns Null if that would need a new array item, or a member of something that is not an object.
  */
 export function withField(text: string, parent: JsonNode, path: JsonPath, value: string): string | null {
   const [step, ...rest] = path;
@@ -36,7 +41,7 @@ export function withField(text: string, parent: JsonNode, path: JsonPath, value:
   return withMember(text, parent, `${JSON.stringify(step.key)}${colon}${nested}`);
 }
 
-/** Finds an existing key such as `retention.ms` that the last steps of a path spell out. */
+/** Finds an existing key with dots, such as `retention.ms`, that equals the last steps of the path joined together. */
 export function findDottedKey(root: JsonNode, path: JsonPath): string | null {
   for (let from = 0; from < path.length - 1; from++) {
     const key = path

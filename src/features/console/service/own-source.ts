@@ -1,4 +1,7 @@
-/** Jobs of the console run on its session, which has the credentials that were typed, and end with it. */
+/**
+ * Makes the console's jobs run on the console's own session. They then use the credentials that the user added there,
+ * and end with that session.
+ */
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { parseConnectString } from '../../../core/client/connect-string.ts';
@@ -16,7 +19,11 @@ export const ownSource = (client: ZooKeeper, source: EndpointSource): EndpointSo
   close: () => Promise.resolve(),
 });
 
-/** Whether typed hosts are servers of an ensemble, so that its credentials may go to them. @throws UsageError BadConnectString */
+/**
+ * Returns whether all given hosts are servers of the ensemble, so that its credentials may be sent to them.
+ *
+ * @throws UsageError (BadConnectString) if `hosts` is invalid.
+ */
 export const areServersOf = (hosts: string, servers: readonly ServerAddress[]): boolean =>
   parseConnectString(hosts).servers.every((typed) =>
     servers.some(

@@ -1,10 +1,14 @@
-/** Paths as they are typed. */
+/** Resolves the znode paths that the user types in the console. */
 
 import { readVisible } from '../../../core/model/visible-text.ts';
 import { pathProblem } from '../../../core/model/zpath.ts';
 import { misuse } from './console-error.ts';
 
-/** The absolute path for a typed one, as a file system's shell would find it. @throws ConsoleError */
+/**
+ * Resolves a path against the current directory, with `.` and `..` as in a file system.
+ *
+ * @throws ConsoleError if the result is not a valid znode path.
+ */
 export function resolvePath(directory: string, typed: string): string {
   const names: string[] = [];
   for (const name of `${typed.startsWith('/') ? '' : directory}/${readVisible(typed)}`.split('/')) {
@@ -17,7 +21,10 @@ export function resolvePath(directory: string, typed: string): string {
   return path;
 }
 
-/** The same for a node that is written. A name may not be empty there: `/app/$NAME` with nothing in NAME is not `/app`. */
+/**
+ * Resolves the path of a znode that will be written. Empty segments are rejected, so that `/app/$NAME` with an empty
+ * NAME does not become `/app`.
+ */
 export function resolveTarget(directory: string, typed: string): string {
   const rest = typed.startsWith('/') ? typed : `/${typed}`.replace(/^(?:\/\.\.?(?=\/|$))+/, '/x');
   const problem = pathProblem(typed === '' ? '' : readVisible(rest));

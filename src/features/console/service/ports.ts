@@ -1,4 +1,4 @@
-/** What the console needs of whoever runs it: the window's panel, or `zooscope sh`. */
+/** The interfaces that the console needs from its host, which is either the console panel or `zooscope sh`. */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -10,18 +10,18 @@ import type { Journal } from '../../../app/service/history/journal.ts';
 import type { ExportFiles, Hash, LogFolder } from '../../../app/service/ports.ts';
 import type { Asking } from '../../../app/service/server-queries/asking.ts';
 
-/** A session that is the console's own, as zkCli's is: `close`, `addauth` and `removewatches` touch nobody else. */
+/** The console's dedicated session. As in zkCli, `close`, `addauth` and `removewatches` affect only this session. */
 export interface ConsoleSession {
-  /** What History knows the ensemble by. */
+  /** The id under which History records the operations on this ensemble. */
   readonly profileId: string;
   readonly name: string;
   readonly production: boolean;
   readonly readOnly: boolean;
   readonly client: ZooKeeper;
   readonly asking: Asking;
-  /** The same session, for jobs. */
+  /** Gives jobs access to this same session. */
   readonly source: EndpointSource;
-  /** Why it does not stand, where it was waited for in vain already; else null. */
+  /** Returns why the session could not connect if the host has already waited for it, otherwise null. */
   readonly trouble?: () => string | null;
   /** Called before each write. The command line uses it to warn about production servers. */
   readonly beforeWrite?: () => void;
@@ -36,42 +36,54 @@ export interface ConsoleHost {
   readonly journal: Journal;
   readonly machine: ConsoleMachine;
   readonly exports: Pick<ExportFiles, 'input' | 'output' | 'exists'>;
-  /** @param hosts null: the ensemble that the console was opened for @throws ZooError, ConsoleError */
+  /**
+   * Opens a new session.
+   *
+   * @param hosts A connect string, or null for the ensemble that the console was opened for.
+   * @throws ZooError or ConsoleError if the session cannot be opened.
+   */
   open(hosts: string | null, signal: CancelSignal): Promise<ConsoleSession>;
-  /** Lets the person change a text in their editor, and keeps it for them when `save` fails. Left out where there is none. */
+  /**
+   * Opens a text in the user's editor, and preserves the edited text if `save` fails. Undefined if the host has no
+   * editor.
+   */
   readonly edit?: ((text: string, save: (edited: string) => Promise<void>) => Promise<void>) | undefined;
 }
 
-/** A result for programs. */
+/** The fields of one result in `--json` output. */
 export type Fields = Readonly<Record<string, unknown>>;
 
 export interface ConsoleOutput {
-  /** Whether a program takes the results: it gets values as their bytes. */
+  /** Whether the output goes to a pipe or file, in which case values are written as raw bytes. */
   readonly piped: boolean;
-  /** Whether somebody is there to answer. */
+  /** Whether the console is interactive, so that the user can be prompted. */
   readonly canAsk: boolean;
   line(line: ConsoleLine): void;
-  /** Only where it is `piped`. */
+  /** Writes raw bytes. It is called only if `piped` is true. */
   bytes(data: Uint8Array): void;
-  /** How far long work is; null at its end. */
+  /** Shows the progress of a long command. Null removes the progress text. */
   progress(text: string | null): void;
-  /** @returns null when no answer came */
+  /**
+   * Prompts the user.
+   *
+   * @returns The answer, or null if the prompt ended without one.
+   */
   ask(question: string, signal: CancelSignal): Promise<string | null>;
-  /** Resolves when more may be printed. */
+  /** Resolves when the output is ready to accept more lines (backpressure). */
   drain(): Promise<void>;
   clear(): void;
 }
 
-/** The files and the time zone that the console sees. All that take a name throw UsageError FileFailed. */
+/** Gives the console access to files and the time zone. File methods throw UsageError FileFailed. */
 export interface ConsoleMachine {
-  /** process.platform, which decides what a backslash in a file name means. */
+  /** The value of `process.platform`, which decides what a backslash in a file name means. */
   readonly platform: string;
-  /** The absolute path of a file as it was typed. */
+  /** Resolves a file name that the user typed to an absolute path. */
   locate(name: string): string;
   readFile(name: string, bytesMax: number): Promise<Uint8Array>;
   writeFile(name: string, data: Uint8Array): Promise<void>;
   timeText(atMs: number): string;
   zoneMinutes(): number;
-  /** Typed lines, one log for each ensemble. */
+  /** The command history, with one log per ensemble. */
   readonly histories: LogFolder;
 }

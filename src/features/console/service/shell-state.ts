@@ -1,4 +1,4 @@
-/** What a console remembers from one command to the next. */
+/** The state that a console keeps between commands. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Watcher } from '../../../core/client/api.ts';
@@ -16,26 +16,26 @@ import type { QuotingMode } from './quoting.ts';
 import type { ConsoleLanguage, TextKey } from './texts/texts.ts';
 import type { TypedHistory } from './typed-history.ts';
 
-/** How long a command waits for a session that has lost its server. */
+/** How long a command waits for a disconnected session to reconnect. */
 const CONNECTED_WITHIN_MS = 10_000;
 const SEEN_MAX = 10_000;
 
 export interface CreatedNode extends PlannedNode {
-  /** Of the value that it was made with, where that is known. */
+  /** The hash of the value that the znode was created with, if known. */
   readonly print?: string;
 }
 
-/** One command that wrote, as `undo` takes it back. */
+/** The information that `undo` needs about one command that wrote. */
 export interface OwnWrite {
   readonly profileId: string;
   readonly command: string;
-  /** Of History, which has what was overwritten or deleted. */
+  /** The id of the History operation that holds the before-images, or null if the write was not recorded. */
   readonly operationId: string | null;
-  /** Parents before children. */
+  /** The znodes that the command created, parents before children. */
   readonly created: readonly CreatedNode[];
 }
 
-/** A watch that stays until it is stopped, and how often it fired for each path. */
+/** A watch that stays active until the user stops it, with the number of events for each path. */
 export interface StandingWatch {
   readonly watcher: Watcher;
   readonly counts: RecentMap<string, number>;
@@ -46,23 +46,26 @@ export class ShellState {
   readonly output: ConsoleOutput;
   readonly history: TypedHistory;
   language: ConsoleLanguage = 'en';
-  /** Of the whole console; a command may have them for itself. */
+  /** The flags that apply to all commands. A single command can also enable them for itself. */
   flags = { json: false, yes: false, dryRun: false };
   quoting: QuotingMode = 'default';
-  /** Whether the current command was cleared to write. Only then can a lost reply hide a write. */
+  /**
+   * Whether the current command has passed the confirmation step and may have sent a write. Only then does a lost reply
+   * make the outcome unknown.
+   */
   writeStarted = false;
   directory = '/';
   previousDirectory = '/';
   printWatches = true;
-  /** `quit` was typed. */
+  /** Whether the user has run `quit`. */
   ended = false;
-  /** The nodes whose values were shown, as they were then. */
+  /** The stat of each znode at the time its value was last printed, used to detect later changes by other clients. */
   readonly seen = new RecentMap<string, Stat>(SEEN_MAX);
   readonly writes: OwnWrite[] = [];
   readonly standing = new Map<string, StandingWatch>();
-  /** Of `addauth digest`. */
+  /** The identities that were added with `addauth digest`. */
   readonly identities: Id[] = [];
-  /** Notes that are said once. */
+  /** The hints that have been printed already and are not repeated. */
   readonly said = new Set<TextKey>();
   #hosts: string | null = null;
   #session: Promise<ConsoleSession> | 'closed' | null = null;
@@ -73,7 +76,7 @@ export class ShellState {
     this.history = history;
   }
 
-  /** The one watcher of `-w` and `addWatch`, so that an event is printed once, as zkCli prints it. */
+  /** The single watcher shared by `-w` and `addWatch`, so that each event is printed once, in zkCli's format. */
   readonly watcher: Watcher = ({ type, path, zxid }) => {
     if (!this.printWatches || path === null) return;
     const event = eventName(type);
@@ -83,7 +86,10 @@ export class ShellState {
     this.output.line({ kind: 'event', parts });
   };
 
-  /** The session, opened with the first command that needs one. It need not stand: servers can be asked without. */
+  /**
+   * Returns the session, and opens it on first use. It may be disconnected, because four-letter commands work without a
+   * connected session.
+   */
   session(signal: CancelSignal): Promise<ConsoleSession> {
     if (this.#session === 'closed') return Promise.reject(new ConsoleError('unreached', 'notConnected'));
     this.#session ??= this.host.open(this.#hosts, signal).catch((error: unknown) => {
@@ -93,7 +99,11 @@ export class ShellState {
     return this.#session;
   }
 
-  /** Waits a while for a session's server. @throws ConsoleError, CancelledError */
+  /**
+   * Waits up to CONNECT_TIMEOUT_MS for the session to be connected.
+   *
+   * @throws ConsoleError if the session does not connect, or CancelledError.
+   */
   async awaitConnected({ client, name, trouble }: ConsoleSession, signal: CancelSignal): Promise<void> {
     if (client.state === 'connected' || client.state === 'connectedReadOnly') return;
     const known = trouble?.() ?? null;
@@ -114,7 +124,11 @@ export class ShellState {
     if (!stands) throw new ConsoleError('unreached', 'noServer', { name });
   }
 
-  /** A new session. The present one stays when that fails. @param hosts left out: the same as before */
+  /**
+   * Replaces the session with a new one. The current session stays open if the new one fails to connect.
+   *
+   * @param hosts A connect string, or undefined for the same hosts as before.
+   */
   async connect(hosts: string | undefined, signal: CancelSignal): Promise<ConsoleSession> {
     const session = await this.host.open(hosts ?? this.#hosts, signal);
     await this.awaitConnected(session, signal).catch(async (error: unknown) => {
@@ -130,7 +144,7 @@ export class ShellState {
     return session;
   }
 
-  /** After `quit` in a console that stays on screen: the next command gets a new session. */
+  /** Resets a console that stays on screen after `quit`. The next command opens a new session. */
   async restart(): Promise<void> {
     await this.close();
     this.#session = null;
@@ -141,7 +155,7 @@ export class ShellState {
     this.output.clear();
   }
 
-  /** Ends the session, and with it its ephemerals, watches and credentials. */
+  /** Closes the session, which removes its ephemeral znodes, watches and credentials. */
   async close(): Promise<void> {
     const session = this.#session;
     this.#session = 'closed';

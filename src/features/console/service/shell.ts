@@ -1,6 +1,6 @@
 /**
- * The console's engine, the same in the window and in the terminal. In: typed text. Out: lines to its output, and how it
- * ended. Must hold: what follows a command that failed is not run, since it may count on it (`cd /a; deleteall b`).
+ * The console's interpreter, shared by the console panel and the terminal. It stops at the first command that fails,
+ * because later commands may depend on it (`cd /a; deleteall b`).
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -23,9 +23,9 @@ import { refuseReadOnly } from './writing/consent.ts';
 import { findZkCliDifferences, type ZkCliDifference } from './zkcli-differences.ts';
 import { findIgnoredArguments } from './zkcli-syntax.ts';
 
-/** Of `loop`, `time`, `echo` and `redo` within each other. */
+/** Limits how deeply `loop`, `time`, `echo` and `redo` can be nested. */
 const DEPTH_MAX = 8;
-/** Mistakes in the form of a command: its usage is printed with them. */
+/** The errors that are printed together with the command's usage line. */
 const OF_FORM: readonly TextKey[] = [
   'missingWord',
   'extraWord',
@@ -39,7 +39,7 @@ const OF_FORM: readonly TextKey[] = [
 export class Shell implements Interpreter {
   readonly state: ShellState;
   readonly #completer: Completer;
-  /** The command that was read last. */
+  /** The name of the command that was parsed last, for printing its usage after an error. */
   #name = '';
 
   constructor(host: ConsoleHost, output: ConsoleOutput) {
@@ -47,14 +47,14 @@ export class Shell implements Interpreter {
     this.#completer = new Completer(this.state);
   }
 
-  /** Runs what a person typed, and says what went wrong. Rejects only by a bug. */
+  /** Runs the text that the user typed and prints any error. The promise rejects only if there is a bug. */
   async run(text: string, signal: CancelSignal, scriptLine: number | null = null): Promise<Outcome> {
     const { output, flags, history } = this.state;
     await history.add(text);
     return this.#reporting(() => this.execute(text, { signal, output, flags, depth: 0 }, scriptLine));
   }
 
-  /** The same for one command whose words a shell has split already. */
+  /** Like `run`, but for one command whose arguments the system shell has already split. */
   runWords(texts: readonly string[], signal: CancelSignal): Promise<Outcome> {
     const { output, flags } = this.state;
     const isZkCli = this.state.quoting === 'zkcli';
@@ -66,14 +66,14 @@ export class Shell implements Interpreter {
     return this.#completer.offers(text, signal);
   }
 
-  /** @param scriptLine the number of the text's first line, if it comes from a script */
+  /** @param scriptLine The line number at which the text starts, if it comes from a script. */
   async execute(text: string, scope: Scope, scriptLine: number | null = null): Promise<void> {
     const { quoting } = this.state;
     const { commands, open } = splitByMode(text, quoting);
     const warns = quoting === 'default' && scope.depth === 0;
     const differences = warns ? findZkCliDifferences(text, scriptLine !== null) : [];
     const firstLine = scriptLine ?? (text.includes('\n') ? 1 : null);
-    // A pasted block may begin by selecting the rules under which its quotes are valid.
+    // A pasted block may start with a `quoting` command that selects the rules under which its quotes are valid.
     if (open !== null && commands[0]?.[0]?.text !== 'quoting') {
       for (const difference of differences) this.#warnOfDifference(difference, firstLine);
       throw misuse('unclosed', { quote: open });
@@ -139,7 +139,10 @@ export class Shell implements Interpreter {
     output.line({ kind: 'note', parts: [{ text: textIn(language, key, values), strong: true }] });
   }
 
-  /** Who tries a flag of another tool wants to know how it is done here. */
+  /**
+   * Prints the usage line. For an unknown flag it also prints the help text, because the user may know the flag from
+   * another tool and need the equivalent.
+   */
   #showUsage(mistake: TextKey): void {
     const { output, language } = this.state;
     const help = `help.${this.#name}`;

@@ -1,4 +1,7 @@
-/** Values as the console shows and edits them: seen through their layers. */
+/**
+ * Decodes znode values through their layers (compression, base64, character encoding), so that the console can show and
+ * edit them.
+ */
 
 import { NO_BYTES } from '../../../core/base/bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
@@ -11,17 +14,21 @@ import { chainOf, valueText } from '../../../core/values/value-text.ts';
 import { refusal } from './console-error.ts';
 import { hexText } from './formats.ts';
 
-/** A short word may be base64 by chance, and whoever types `get` wants to see what was set. */
+/** Plain text is never decoded: a short word may happen to be valid base64, and `get` should show what was set. */
 const isPlain = (data: Uint8Array): boolean => plainText(data) !== null;
 
-/** For a person: text as it is stored, else what is inside, else hex. */
+/** Formats a value for the user: plain text unchanged, otherwise the decoded text, otherwise a hex dump. */
 export function shownValue(data: Uint8Array): { readonly text: string; readonly layers: string } {
   if (isPlain(data)) return { text: decodeUtf8(data), layers: '' };
   const { text, labels, opened } = valueText(data);
   return { text: text ?? hexText(opened.bytes), layers: chainOf(text === null ? [...labels, 'hex'] : labels) };
 }
 
-/** What is inside, for a program. @throws ValueError where a layer is damaged; ConsoleError */
+/**
+ * Returns the decoded bytes of a value, for `get --decode`.
+ *
+ * @throws ValueError if a layer is corrupt, or ConsoleError if the format is unknown.
+ */
 export function decodedValue(data: Uint8Array, path: string): Uint8Array {
   const { text, reader, opened } = valueText(data);
   if (opened.stopped !== null) throw opened.stopped;
@@ -29,14 +36,18 @@ export function decodedValue(data: Uint8Array, path: string): Uint8Array {
   return reader === null || text === null ? opened.bytes : encodeUtf8(text);
 }
 
-/** The lines of a value in a difference: JSON has one for each field. */
+/** Splits a value into lines for a diff. JSON is formatted with one field per line. */
 export function comparedLines(data: Uint8Array | null): string[] {
   if (data === null || data.length === 0) return [];
   const { text } = shownValue(data);
   return (formatJson(text) ?? text).split(/\r?\n/);
 }
 
-/** Opens a value for editing. @throws ConsoleError unless every character that is not edited keeps its bytes */
+/**
+ * Opens a value for editing as text.
+ *
+ * @throws ConsoleError if the value is not text, or if saving it would change the bytes of unedited characters.
+ */
 export function editableValue(data: Uint8Array | null, path: string): EditableText {
   const editable = openEditableText(data ?? NO_BYTES);
   if (editable === null) throw refusal('notText', { path });
@@ -45,7 +56,10 @@ export function editableValue(data: Uint8Array | null, path: string): EditableTe
   return editable;
 }
 
-/** The label of a legacy encoding such as GBK, which the bytes only suggest. Null for Unicode. */
+/**
+ * Returns the label of the value's legacy encoding, such as GBK, which can only be guessed from the bytes. Returns null
+ * for Unicode.
+ */
 export function findGuessedEncoding(data: Uint8Array | null): string | null {
   const guessed = findEncodingLayers(data).find(({ name }) => !name.startsWith('utf-'));
   return guessed === undefined ? null : LAYERS[guessed.name].label;
@@ -55,7 +69,9 @@ function findEncodingLayers(data: Uint8Array | null): Layer[] {
   return openValue(data ?? NO_BYTES).layers.filter(({ name }) => LAYERS[name].kind === 'encoding');
 }
 
-/** The layers that a value loses when plain text takes its place; null for none. */
+/**
+ * Describes the layers, such as gzip, that are lost when plain text replaces a value. Returns null if none are lost.
+ */
 export function lostLayers(before: Uint8Array | null, after: Uint8Array | null): string | null {
   if (before === null || after === null || isPlain(before) || !isPlain(after)) return null;
   const { labels, reader } = valueText(before);

@@ -1,4 +1,7 @@
-/** What was typed. Must hold: a line with credentials or a likely secret never reaches the disk, nor one that begins with a blank. */
+/**
+ * The history of the commands that the user typed. A line is never written to disk if it contains credentials or a
+ * likely secret, or starts with whitespace.
+ */
 
 import { maskLogins } from '../../../core/model/connect-string.ts';
 import { ZooError } from '../../../core/model/errors.ts';
@@ -16,7 +19,7 @@ const isPrivate = (line: string): boolean =>
     .slice(1)
     .some(isSecret);
 
-/** Each line of the log is `{"version":1,"line":"ls /"}`. */
+/** Parses one log record of the form `{"version":1,"line":"ls /"}`. Returns an empty array if the record is invalid. */
 function lineIn(stored: string): string[] {
   try {
     const { line } = JSON.parse(stored) as { line?: unknown };
@@ -28,19 +31,19 @@ function lineIn(stored: string): string[] {
 
 const storedAs = (line: string): string => JSON.stringify({ version: 1, line });
 
-/** A console works on without its history. */
+/** Ignores a storage error, because the console also works without a stored history. */
 function passOver(error: unknown): void {
   if (!(error instanceof ZooError)) throw error;
 }
 
 export class TypedHistory {
-  /** Oldest first. */
+  /** The command lines, oldest first. */
   readonly lines: string[] = [];
-  /** The number of the first one. */
+  /** The history number of `lines[0]`, as used by `redo`. */
   first = 0;
   #log: AppendLog | null = null;
 
-  /** Takes up what is stored for an ensemble, and stores what follows. */
+  /** Loads the stored history of a profile, and appends later commands to the same log. */
   async open(folder: LogFolder, profileId: string): Promise<void> {
     try {
       this.#log = folder.log(`${profileId}.log`);

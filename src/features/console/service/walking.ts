@@ -1,4 +1,4 @@
-/** Going through many nodes, a bounded number at a time and no faster than the results are read. */
+/** Traverses many znodes for console commands, with limited concurrency and no faster than the output is consumed. */
 
 import { onCancel } from '../../../core/base/signal.ts';
 import { noCounts, type WalkCounts } from '../../../app/contract/scan.ts';
@@ -16,7 +16,11 @@ import type { Invocation } from './invocation.ts';
 
 export const READS_AT_ONCE_MAX = 32;
 
-/** Runs a walk of the search's kind. @throws ConsoleError at its end when nodes could not be read */
+/**
+ * Runs `work` with a scan context on the console's session, as the search feature does.
+ *
+ * @throws ConsoleError after the scan if some znodes were unreadable.
+ */
 export async function withWalk(call: Invocation, work: (walking: Walking) => Promise<void>): Promise<WalkCounts> {
   const { clock } = call.host;
   const control = new Control(clock, call.args.integer(1, '--rate') ?? null, () => undefined);
@@ -34,7 +38,7 @@ export async function withWalk(call: Invocation, work: (walking: Walking) => Pro
       onStep,
     });
   } catch (error) {
-    // The work itself has had enough.
+    // If the command was not cancelled, `work` stopped the scan itself, for example at its result limit.
     if (!(error instanceof CancelledError) || call.signal.aborted) throw error;
   } finally {
     stop();
@@ -51,7 +55,11 @@ function refuseUnread({ unreadable, unreadablePaths }: WalkCounts): void {
 
 export const depthBelow = (root: string, path: string): number => namesOf(relativePath(root, path)).length;
 
-/** Visits the nodes at and below a root, with their values or ACLs. @param levels 0: all */
+/**
+ * Visits `root` and its descendants with their values or ACLs.
+ *
+ * @param levels The maximum depth, or 0 for no limit.
+ */
 export async function eachRecord(
   call: Invocation,
   root: string,
@@ -71,7 +79,7 @@ export async function eachRecord(
   );
 }
 
-/** Reads many things a few at a time, and gives them in their order. */
+/** Calls `read` for the items in concurrent batches, and yields the results in the order of the items. */
 export async function* inOrder<T, R>(
   call: Invocation,
   items: readonly T[],
@@ -85,13 +93,20 @@ export async function* inOrder<T, R>(
 
 export interface Listed {
   readonly path: string;
-  /** Sorted; null where they may not be listed. */
+  /** The sorted child names, or null if they could not be listed. */
   readonly children: readonly string[] | null;
-  /** For the node and each above it up to the root: whether it is the last of its parent. */
+  /**
+   * For each path segment below the root, whether it is the last child of its parent. `tree` uses this to draw its
+   * branches.
+   */
   readonly lasts: readonly boolean[];
 }
 
-/** Lists a subtree depth first, `/zookeeper` too, with a watch on each node where one is asked for. @param levels 0: all */
+/**
+ * Lists a subtree depth first, including `/zookeeper`. With `-w`, it sets a watch on each znode.
+ *
+ * @param levels The maximum depth, or 0 for no limit.
+ */
 export async function eachListing(
   call: Invocation,
   root: string,

@@ -1,4 +1,4 @@
-/** Finds the lines for which zkCli would write something other than the console does with its default quoting. */
+/** Finds the lines for which zkCli would write different data than the console does with its default quoting. */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
 import { splitCommands, type CommandWord } from '../../../core/model/command-words.ts';
@@ -28,9 +28,10 @@ interface LineGroup {
 }
 
 /**
- * Compares the two readings of a text. Lines that zkCli would reject do not count, because it writes nothing for them.
+ * Compares how zkCli and the console parse a text. Lines that zkCli would reject are ignored, because it writes nothing
+ * for them.
  *
- * @param isScript false for `-c` and typed input, where `@file` and `a; b` are taken to be deliberate
+ * @param isScript False for `-c` and interactive input, where `@file` and `a; b` are assumed to be deliberate.
  */
 export function findZkCliDifferences(text: string, isScript: boolean): ZkCliDifference[] {
   const differences: ZkCliDifference[] = [];
@@ -118,6 +119,7 @@ function compareWrite(words: Command, theirs: WriteArguments, { isScript, isUncl
     const sizes = { ours: encodeUtf8(ourText ?? '').length, theirs: encodeUtf8(theirText ?? '').length };
     return { key: 'zkcliValue', values: { path, ...sizes } };
   }
-  // Typed input may use the console's longer forms, such as `deleteall /a /b`. Others fail with their own message.
+  // Interactive input may use the console's extended forms, such as `deleteall /a /b`. Other extra arguments cause
+  // their own error message.
   return isScript && findIgnoredArguments(words).length > 0 ? otherArguments : null;
 }

@@ -1,4 +1,4 @@
-/** How zkCli assigns the arguments of the commands that write (org.apache.zookeeper.cli, 3.8.0). */
+/** Describes how zkCli parses the arguments of its write commands (org.apache.zookeeper.cli, 3.8.0). */
 
 import type { CommandWord } from '../../../core/model/command-words.ts';
 
@@ -36,7 +36,9 @@ export interface WriteArguments {
   readonly valid: boolean;
 }
 
-/** Assigns the arguments of a command. Returns null unless it is one of zkCli's write commands. */
+/**
+ * Sorts the arguments of a command into flags and operands. Returns null unless it is one of zkCli's write commands.
+ */
 export function readWriteArguments([name, ...words]: readonly CommandWord[]): WriteArguments | null {
   const command = name?.text ?? '';
   const syntax = WRITE_SYNTAX.get(command);
@@ -70,7 +72,10 @@ export function readWriteArguments([name, ...words]: readonly CommandWord[]): Wr
   return { command, flags, operands, extra: positional.slice(syntax.operands.length), valid };
 }
 
-/** The arguments that zkCli would ignore. A trailing version, as in `set /a x 3` of zkCli 3.4, is still checked. */
+/**
+ * Returns the arguments that zkCli would ignore. A trailing version, as in zkCli 3.4's `set /a x 3`, is not ignored, so
+ * the console still checks it.
+ */
 export function findIgnoredArguments(words: readonly CommandWord[]): readonly CommandWord[] {
   const write = readWriteArguments(words);
   if (write === null || !write.valid) return [];

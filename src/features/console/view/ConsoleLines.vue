@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What the console has printed. A name opens its node; thousands of them are no stops of the Tab key. */
+/**
+ * Shows the console output. Clicking a path opens its znode. The links are not tab stops, because there can be
+ * thousands of them.
+ */
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import type { ShownLine } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';

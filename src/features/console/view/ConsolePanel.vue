@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The console: what was typed and printed, and the prompt as its last line. */
+/** The console panel. It shows earlier commands and their output, followed by the prompt. */
 import { Square } from '@lucide/vue';
 import { onMounted, useTemplateRef, watch } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
@@ -19,7 +19,7 @@ const scroller = useTemplateRef<HTMLElement>('scroller');
 const input = useTemplateRef<HTMLTextAreaElement>('input');
 
 const EXAMPLES = ['ls /', 'tree / 2', 'srvr', 'help'];
-/** Whoever has scrolled up further than this is reading, and stays there. */
+/** Automatic scrolling stops when the user has scrolled up by more than this distance. */
 const NEAR_END_PX = 40;
 let follows = true;
 
@@ -46,7 +46,7 @@ function focus(): void {
 
 onMounted(() => {
   toEnd();
-  // Not away from somebody who goes through the panel's tabs by the arrow keys.
+  // Do not take the focus while the user moves through the panel's tabs with the arrow keys.
   requestAnimationFrame(
     () => document.activeElement?.matches('.panel-area [role=tab]:focus-visible') || input.value?.focus(),
   );
@@ -167,7 +167,7 @@ onMounted(() => {
   margin-top: var(--s-2);
 }
 
-/* The mirror gives the field its height, and shows the offer behind what is typed. */
+/* The mirror element sets the height of the field, and shows the inline completion after the typed text. */
 .field {
   display: grid;
   flex: 1 1 20ch;
@@ -198,7 +198,7 @@ textarea:focus-visible {
   visibility: hidden;
 }
 
-/* Most commands end before this is seen. */
+/* Appears after a delay, so that it does not flash for the many commands that finish quickly. */
 .late {
   animation: appear 300ms step-end;
 }

@@ -1,4 +1,6 @@
-/** The console's panel. What its commands say stands in services/console/texts, since the terminal says it too. */
+/**
+ * Messages for the console panel. Command output is translated in the console service, because the CLI prints it too.
+ */
 
 export const consolePanel = {
   welcome: 'The commands of zkCli and zk_shell, in a session of their own. Tab completes. Try',

@@ -1,4 +1,4 @@
-/** The console of each connection: what it has printed, and what it is doing. It goes on while its panel is hidden. */
+/** Holds the console state of each connection. A command keeps running while the panel is hidden. */
 
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
@@ -18,12 +18,12 @@ export interface ShownLine extends ConsoleLine {
 export interface ConsoleState {
   consoleId: string;
   lines: readonly ShownLine[];
-  /** Earlier lines that are no longer shown. */
+  /** The number of earlier lines that were dropped from the output. */
   dropped: number;
   directory: string;
-  /** What is being typed. */
+  /** The text in the input field. */
   draft: string;
-  /** Oldest first. */
+  /** The command history, oldest first. */
   typed: readonly string[];
   running: AbortController | null;
   progress: string | null;
@@ -47,14 +47,14 @@ function hear(
   state: ConsoleState,
   { cleared, dropped, lines, progress, question }: EventPayload<'console.output'>,
 ): void {
-  // What stays on screen has no hole in it.
+  // If the backend dropped lines, drop all earlier lines too, so that the visible output has no gap.
   if (cleared || dropped > 0)
     Object.assign(state, { lines: [], dropped: dropped + (cleared ? 0 : state.dropped + state.lines.length) });
   if (lines.length > 0) print(state, lines);
   Object.assign(state, { progress, question });
 }
 
-/** A password is not left on screen. */
+/** Masks the passwords in a command before it is echoed. */
 function withoutPassword(text: string): string {
   const withoutAuth = text.replace(/(add_?auth\s+\S+\s+[^\s:]*:).*/gi, '$1••••••');
   return withoutAuth.replace(/(?<=\bconnect\s+)\S+|\bzk:\/\/\S+/gi, maskLogins);
@@ -113,7 +113,7 @@ export const useConsoleStore = defineStore('console', () => {
     for (const state of consoles.values()) if (state.consoleId === output.consoleId) hear(state, output);
   });
   backend().on('connections.closed', ({ connectionId }) => void consoles.delete(connectionId));
-  // The app has ended the consoles of a view that it lost: the next one begins at the root.
+  // The backend closes the consoles when it loses its link to the renderer, so each console restarts at the root znode.
   backend().onLinkState(() => {
     for (const state of consoles.values()) Object.assign(state, { consoleId: randomId(), directory: '/' });
   });
@@ -130,13 +130,16 @@ export const useConsoleStore = defineStore('console', () => {
 
   const run = (connectionId: string, text: string): Promise<void> => runCommand(connectionId, of(connectionId), text);
 
-  /** Sends what is typed: an answer where a question stands, else a command once the last one has ended. */
+  /**
+   * Submits the input. It is sent as the reply if a prompt is waiting, or else run as a command if no command is
+   * running.
+   */
   function enter(connectionId: string): void {
     const state = of(connectionId);
     const { draft, question, running } = state;
     if (question === null && (running !== null || draft.trim() === '')) return;
     state.draft = '';
-    // When the answer cannot be sent, the command fails too, and says why.
+    // If the reply cannot be sent, the running command fails too and reports the error.
     void (question === null
       ? run(connectionId, draft)
       : backend()

@@ -1,10 +1,10 @@
-/** The keys of the console's input: completion, earlier lines, and ending a command. */
+/** Handles the keys of the console input: completion, command history and cancellation. */
 
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import type { ConsoleOffers } from '../contract.ts';
 import { useConsoleStore } from './store.ts';
 
-/** The tree is asked when typing pauses this long. */
+/** Completions are requested after the user has stopped typing for this long. */
 const OFFER_AFTER_MS = 120;
 
 function commonStart([first = '', ...others]: readonly string[]): string {
@@ -21,7 +21,7 @@ function useOffers(connectionId: string) {
   const state = store.of(connectionId);
   const offers = shallowRef<(ConsoleOffers & { readonly text: string; readonly listed: boolean }) | null>(null);
   const current = computed(() => (offers.value?.text === state.draft && state.running === null ? offers.value : null));
-  /** What all offers add to what is typed. */
+  /** The text that all completions have in common after the typed text. */
   const ghost = computed(() =>
     current.value === null ? '' : commonStart(current.value.words).slice(state.draft.length - current.value.start),
   );
@@ -55,7 +55,7 @@ export function useConsoleInput(connectionId: string) {
   const store = useConsoleStore();
   const state = store.of(connectionId);
   const { ghost, listed, take } = useOffers(connectionId);
-  /** How many lines back, and what was being typed before. */
+  /** How far the user has gone back in the history, and the text that was in the field before that. */
   let back = 0;
   let begun = '';
 
@@ -71,7 +71,10 @@ export function useConsoleInput(connectionId: string) {
     state.draft = '';
   }
 
-  /** Null for a key that is the field's own, or the window's: Tab leaves an empty field. */
+  /**
+   * Returns the action for a key, or null to leave the key to the browser. For example, Tab moves the focus out of an
+   * empty field.
+   */
   function actionOf({ key, ctrlKey, shiftKey, altKey, metaKey, target }: KeyboardEvent): (() => void) | null {
     const { selectionStart, selectionEnd, value } = target as HTMLTextAreaElement;
     if (shiftKey || altKey || metaKey) return null;

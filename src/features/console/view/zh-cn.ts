@@ -1,4 +1,6 @@
-/** The console's panel. */
+/**
+ * Messages for the console panel. Command output is translated in the console service, because the CLI prints it too.
+ */
 
 import type * as en from './en.ts';
 import type { Same } from '../../../app/view/i18n/same.ts';

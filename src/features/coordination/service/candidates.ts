@@ -8,7 +8,7 @@ import { isServiceFolder } from './places.ts';
 /** Curator's semaphore, kazoo's queue and Dubbo keep their participants in children with these names. */
 const NESTED_PARENT = /\/(?:leases|locks|entries|taken|providers|consumers)$/;
 
-/** The paths of the recipes that this znode may take part in, the outermost first. */
+/** Returns the paths of the recipes that this znode may belong to, outermost first. */
 export function findCandidates(path: string, isEphemeral: boolean): string[] {
   const parent = parentPath(path);
   if (parent === null || !(isEphemeral || hasRecipeName(path, parent))) return [];

@@ -1,4 +1,7 @@
-/** Answers who holds what: at well-known paths, at one path as it is now, and below a path in a search of its own. */
+/**
+ * The handlers of `coordination.*`. They find locks and other recipes at well-known paths, read the recipe at one path,
+ * or scan a whole subtree.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CoordinationReport } from '../contract.ts';
@@ -45,7 +48,7 @@ export function coordinationHandlers(parts: CoordinationParts): HandlersOf<Names
       signal,
       lenses: (await loadLenses(lensFolder)).lenses,
       nowMs: sources.files.find(connectionId)?.pointInTime?.atMs ?? clock.wallMs(),
-      // A file has no servers that could tell.
+      // An opened file has no servers, so the sessions' addresses cannot be looked up.
       findPlaces: (sessions, own) =>
         connection === undefined
           ? Promise.resolve({ at: new Map(), setting: null })
@@ -75,13 +78,13 @@ export function coordinationHandlers(parts: CoordinationParts): HandlersOf<Names
       const connection = connections.find(params.connectionId);
       const context = await about(params.connectionId, signal);
       if (connection !== undefined) return search(parts, connection, params, context);
-      // What is in memory costs nobody anything.
+      // A file's tree is already in memory, so the scan needs no rate limit or separate session.
       return findAll(openNodes(params.connectionId, signal), params.path, context);
     },
   };
 }
 
-/** In sessions of its own, so that browsing is not slowed. */
+/** Scans a subtree for recipes. It uses dedicated sessions, so that browsing is not slowed down. */
 async function search(
   parts: CoordinationParts,
   connection: OpenConnection,

@@ -1,4 +1,4 @@
-/** Completes Dubbo interfaces with what the Dubbo lens reads about them, so that Services and the lens agree. */
+/** Adds the Dubbo lens's details to each Dubbo interface, so that the Services view and the lens agree. */
 
 import type { Coordination } from '../contract.ts';
 import { RegistryReader, type InterfaceListing, type Service } from '../../lenses/core/dubbo/registry.ts';
@@ -27,7 +27,10 @@ function hasUnmatchedConsumer(found: Found): boolean {
   return consumers.flatMap((name) => parseUrl(name) ?? []).some((url) => !offers.some((each) => accepts(url, each)));
 }
 
-/** Returns `found` in the same order. An interface that the reader's budget does not cover stays incomplete. */
+/**
+ * Returns `found` in the same order, with the Dubbo details added. An interface stays incomplete if the reader's
+ * request budget runs out.
+ */
 export async function resolveDubboServices(found: readonly Found[], reader: Reader): Promise<Found[]> {
   const registries = new Map<string, RegistryReader>();
   const interfaces = found.filter(isDubboInterface);

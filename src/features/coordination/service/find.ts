@@ -1,7 +1,7 @@
 /**
- * Finds locks and their like below some paths, level by level. In: paths, and a reader with its bound. Out: what was
- * found, and folders that have nothing in them any more. Must hold: the participants of a recipe are not gone into; the paths take turns,
- * so that a thousand locks do not hide the services.
+ * Finds locks and other recipes below several roots, breadth first and within the reader's request budget. It does not
+ * descend into the participants of a recipe. The roots are scanned in turns, so that a thousand locks under one root
+ * cannot hide the services under another.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -15,13 +15,13 @@ const AT_ONCE_MAX = 16;
 
 export interface Findable {
   readonly found: readonly Found[];
-  /** Folders with nothing in them. */
+  /** The paths of empty parent znodes, which recipes may have left behind. */
   readonly empty: readonly string[];
-  /** There was more than it may look at. */
+  /** Whether a limit stopped the scan before it had covered everything. */
   readonly more: boolean;
 }
 
-/** @param depthMax levels below each place */
+/** @param maxDepth The number of levels to scan below each root. */
 export async function findBelow(
   reader: NodeReader,
   places: readonly string[],

@@ -1,4 +1,4 @@
-/** The three ways to ask who holds what, for the app and the command line alike. */
+/** The entry points for finding locks and other recipes, shared by the app and the command line. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { onCancel } from '../../../core/base/signal.ts';
@@ -18,13 +18,13 @@ import { reportOf, RESERVED_REQUESTS, type FindPlaces } from './report.ts';
 import { searchBelow } from './search.ts';
 import { scanSmallTree } from './small-tree.ts';
 
-/** Of a look that nobody was asked about. */
+/** The request budget of the automatic search, which runs without the user's confirmation. */
 export const FIND_REQUESTS_MAX = 1_000;
 /** The scan of the tree leaves this many requests for inspecting what it finds. */
 const CANDIDATE_REQUESTS_MIN = 200;
 const MAX_CONCURRENCY = 16;
 const DEPTH_MAX = 4;
-/** Of one that is looked at alone. */
+/** The maximum number of holders, and of waiters, that are listed when a single recipe is read. */
 const QUEUE_MAX = 1_000;
 const HOLDERS_LISTED = 50;
 const WAITING_LISTED = 20;
@@ -33,7 +33,7 @@ export interface About {
   readonly findPlaces: FindPlaces;
   /** The lenses that overrule generic pattern matching. The default is the built-in ones. */
   readonly lenses?: readonly Lens[];
-  /** Wall clock, ms. */
+  /** The current wall-clock time, in milliseconds since the epoch. */
   readonly nowMs: number;
   readonly signal: CancelSignal;
 }
@@ -49,11 +49,17 @@ const wishAt = (nowMs: number): LookWish => ({
 export interface Hints {
   /** The paths at which an earlier search found recipes. */
   readonly also?: readonly string[];
-  /** Lists all ephemeral znodes, or returns null if no server does. It is called only if the tree cannot be scanned. */
+  /**
+   * Lists all ephemeral znodes, or returns null if no server provides the list. It is called only if the tree cannot be
+   * scanned completely.
+   */
   readonly listEphemerals?: () => Promise<readonly string[] | null>;
 }
 
-/** Searches below a path, or else the well-known paths and then the rest of the tree, within FIND_REQUESTS_MAX. */
+/**
+ * Searches below `path`. If it is null, searches the well-known paths and then the rest of the tree. At most
+ * MAX_RECIPE_FIND_REQUESTS requests are sent.
+ */
 export async function findKnown(
   nodes: Nodes,
   path: string | null,
@@ -76,7 +82,10 @@ export async function findKnown(
   );
 }
 
-/** Searches outside `places`. What it cannot read lowers only the coverage, which does not affect the exit code. */
+/**
+ * Searches the tree outside `roots`. Unreadable znodes only lower the reported coverage, which does not affect the exit
+ * code.
+ */
 async function findElsewhere(
   reader: NodeReader,
   places: readonly string[],
@@ -106,7 +115,11 @@ async function findElsewhere(
 
 const isLockName = (path: string): boolean => readName(nodeName(path))?.row?.sequential === true;
 
-/** The one at a path with all who wait; null where none is. @param watch to be told when its nodes come and go */
+/**
+ * Reads the recipe at a path with its holders and waiters. Returns null if the path has no recipe.
+ *
+ * @param watch Whether to set watches that fire when participants are added or removed.
+ */
 export async function readOne(
   nodes: Nodes,
   path: string,
@@ -128,7 +141,7 @@ export async function readOne(
   return report.found.length === 0 ? null : report;
 }
 
-/** All below a path of what stands still in memory. */
+/** Finds all recipes below a path in an in-memory tree, without a request budget. */
 export async function findAll(nodes: Nodes, path: string, about: About): Promise<CoordinationReport> {
   const reader = new NodeReader(nodes, Infinity);
   return reportOf(await findBelow(reader, [path], wishAt(about.nowMs), Infinity, about.signal), {
@@ -144,7 +157,11 @@ export interface SearchWish {
   readonly onProgress: (nodes: number, found: number) => void;
 }
 
-/** All below a path, node by node. @throws as an export; CancelledError */
+/**
+ * Finds all recipes below a path on a live ensemble by visiting every znode.
+ *
+ * @throws The same errors as an export job, or CancelledError.
+ */
 export async function searchAll(
   endpoint: Endpoint,
   { path, nodesPerSecondMax, onProgress }: SearchWish,

@@ -1,6 +1,6 @@
 /**
- * Findings about locks, elections and groups, the worst first. Pure. Unknown data produces no finding, and a finding is
- * never more certain than its recipe.
+ * Derives findings about locks, elections and groups, sorted by severity. Missing data produces no finding, and a
+ * finding never has a higher confidence than its recipe.
  */
 
 import type { Coordination, Participant } from '../contract.ts';
@@ -12,25 +12,31 @@ import { suggestsLock } from '../../../core/recipes/line.ts';
 import type { Found } from './look.ts';
 import { checkServices } from './service-findings.ts';
 
-/** Held so many times longer than usual, and at least so long, while others wait. */
+/**
+ * A hold is reported as long if others are waiting and it has lasted both this many times the average and at least
+ * MIN_LONG_HOLD_MS.
+ */
 const TIMES_USUAL = 5;
 const HELD_LONG_MIN_MS = 60_000;
-/** Under contention, threads that share a session form short-lived cycles. A younger cycle is only a note. */
+/**
+ * Under contention, threads that share a session form short-lived cycles. A cycle younger than this is reported only as
+ * information.
+ */
 const DEADLOCK_MIN_MS = 10_000;
-/** So many empty folders beside each other are no chance. */
+/** The number of empty sibling znodes from which they are unlikely to be a coincidence. */
 const EMPTY_MIN = 20;
 const PATHS_MAX = 100;
 
 export interface Judged {
   readonly found: readonly Found[];
   readonly empty: readonly string[];
-  /** Wall clock, ms. */
+  /** The current wall-clock time, in milliseconds since the epoch. */
   readonly nowMs: number;
 }
 
 type Facts = Finding['facts'];
 
-/** A finding is inferred unless `more` says otherwise. */
+/** Creates a finding. Its confidence is `inferred` unless `overrides` sets another. */
 const finding = (
   code: string,
   tone: Finding['tone'],
@@ -48,13 +54,14 @@ const finding = (
   ...more,
 });
 
-/** Where one has it, and others wait or look to it. */
+/** The recipes in which a holder excludes others, who wait for it or follow it. */
 const EXCLUSIVE: readonly Coordination['kind'][] = ['lock', 'readWriteLock', 'semaphore', 'election'];
 
 const RANK = { wrong: 0, risky: 1, note: 2 } as const;
 
 export function findingsOf({ found, empty, nowMs }: Judged): Finding[] {
-  // Only its lens judges a product's znodes. A disconnected holder is a fact about a session, and holds for any product.
+  // A product's znodes are checked only by its lens. The exception is a disconnected holder, which concerns the session
+  // and applies to every product.
   const generic = found.filter(({ coordination }) => coordination.product === null);
   const all = [
     ...found.flatMap(({ coordination }) => gone(coordination)),
@@ -74,11 +81,11 @@ export function findingsOf({ found, empty, nowMs }: Judged): Finding[] {
   return all.sort((a, b) => RANK[a.tone] - RANK[b.tone]);
 }
 
-/** Who somebody is, by the best name that is known. */
+/** Returns the best available name for a participant: its self-reported name, address, session id or znode path. */
 export const nameOf = ({ who, address, session, node }: Participant): string =>
   who ?? address ?? (session === null ? node : `0x${BigInt.asUintN(64, session).toString(16)}`);
 
-/** No server has a connection for it: it ends by itself when its session does. */
+/** Finds holders whose session has no connection to any server. Their znodes disappear when the session expires. */
 function gone({ path, kind, confidence, holders, waiting, waitingTotal }: Coordination): Finding[] {
   if (!EXCLUSIVE.includes(kind)) return [];
   return holders
@@ -96,7 +103,7 @@ function gone({ path, kind, confidence, holders, waiting, waitingTotal }: Coordi
     });
 }
 
-/** Persistent znodes in a recipe that uses ephemeral ones. They stay after their client has ended. */
+/** Finds persistent znodes in a recipe that uses ephemeral ones. Such a znode remains after its client has exited. */
 function lasting({ recipe, coordination }: Found): Finding[] {
   const { path, kind, confidence, holders, waiting, waitingTotal } = coordination;
   if (!recipe.ephemeral || kind === 'service') return [];
@@ -117,7 +124,10 @@ function lasting({ recipe, coordination }: Found): Finding[] {
     });
 }
 
-/** Clients of two libraries at one path: each sees its own nodes alone. */
+/**
+ * Finds two holders that use different libraries at the same path. Each library sees only its own znodes, so both
+ * clients believe that they hold the lock.
+ */
 function rivals({ recipe, coordination: { path, holders } }: Found): Finding[] {
   const [one, other] = holders;
   if (!recipe.rivals || one === undefined || other === undefined) return [];
@@ -132,7 +142,10 @@ function rivals({ recipe, coordination: { path, holders } }: Found): Finding[] {
   ];
 }
 
-/** Members that each say of themselves that they lead. Those of different shards may do so rightly. */
+/**
+ * Finds several members that each claim to be the leader. This is only a warning, because members of different shards
+ * may all be leaders.
+ */
 function twoLeaders({ recipe, coordination: { path, kind, holders } }: Found): Finding[] {
   if (kind !== 'group' && kind !== 'service') return [];
   const paths = holders.filter((_, at) => recipe.holders[at]?.claimsLead).map(({ node }) => node);
@@ -147,16 +160,20 @@ function heldLong({ path, holders, waiting, waitingTotal, usualMs }: Coordinatio
   const [next] = waiting;
   if (usualMs === null || holder?.sinceMs == null || next === undefined) return [];
   const heldMs = nowMs - holder.sinceMs;
-  // The age of its node has its wait in it, in a line that was about as long as it is now.
+  // The age of the holder's znode includes its time in the wait queue, which is assumed to have been about as long as
+  // it is now.
   if (heldMs < Math.max(HELD_LONG_MIN_MS, usualMs * (TIMES_USUAL + waitingTotal))) return [];
   return [finding('heldLong', 'risky', path, { path, who: nameOf(holder), heldMs, usualMs, waiting: waitingTotal })];
 }
 
-/** A cycle is always inferred: threads may share a session, and a waiter may time out. */
+/**
+ * Reports cycles of sessions that wait for each other. A cycle is only inferred, because threads may share a session
+ * and a waiter may time out.
+ */
 function deadlocks(all: readonly Coordination[], nowMs: number): Finding[] {
   const sessions = (participants: readonly Participant[]): bigint[] =>
     participants.flatMap(({ session }) => session ?? []);
-  // Of several places, any that comes free will do.
+  // A semaphore with several holders is left out, because a waiter can proceed when any one of them releases its lease.
   const locks = all.filter(
     ({ kind, holders }) =>
       kind === 'lock' || kind === 'readWriteLock' || (kind === 'semaphore' && holders.length === 1),
@@ -190,7 +207,10 @@ function deadlocks(all: readonly Coordination[], nowMs: number): Finding[] {
   });
 }
 
-/** Empty znodes are common, so they count only beside a lock or below a path that suggests locks. */
+/**
+ * Finds many empty sibling znodes. Empty znodes are common, so they are reported only next to a lock or below a path
+ * that suggests locks.
+ */
 function emptyFolders(empty: readonly string[], found: readonly Found[]): Finding[] {
   const lockParents = new Set(
     found

@@ -1,4 +1,7 @@
-/** Looks at one folder: is it a lock, an election, a queue? Reads no more than is needed to say who has it and who is next. */
+/**
+ * Determines whether a znode is a lock, an election, a queue or another recipe. It reads only what is needed to name
+ * the current holders and the next waiters.
+ */
 
 import type { Coordination, Participant } from '../contract.ts';
 import type { Service } from '../../lenses/core/dubbo/registry.ts';
@@ -13,36 +16,40 @@ import { recognise } from '../../../core/recipes/recognise.ts';
 import type { Listed, NodeReader } from '../../../app/service/scan/nodes.ts';
 
 export interface LookWish {
-  /** So many of those who have it are read, and of those who wait. */
+  /** The maximum number of holders whose znodes are read. `waitingMax` is the same limit for waiters. */
   readonly holdersMax: number;
   readonly waitingMax: number;
   readonly watch: boolean;
-  /** Wall clock, ms. */
+  /** The current wall-clock time, in milliseconds since the epoch. */
   readonly nowMs: number;
 }
 
 export type Looked =
-  /** `names` are the children of a lock that take no part in it. They may be locks of their own. */
+  /** The znode is a recipe. `names` lists the children that are not participants, which may be separate locks. */
   | { readonly kind: 'found'; readonly found: Found; readonly names: readonly string[] }
-  /** A folder of other folders, or of nodes that are none of ours; `names` null: too many. */
+  /** The znode is not a recipe. `names` lists its children, or is null if there are too many to list. */
   | { readonly kind: 'folder'; readonly stat: Stat; readonly names: readonly string[] | null };
 
 export interface Found {
   readonly coordination: Coordination;
   readonly recipe: Recipe;
-  /** Other nodes that belong to it: they are not told as locks of their own. */
+  /** The paths of other znodes that are part of this recipe, and so are not reported as separate locks. */
   readonly covers: readonly string[];
-  /** Of a Dubbo interface: what the Dubbo lens makes of it. */
+  /** For a Dubbo interface, the details that the Dubbo lens has read. */
   readonly dubbo?: Service;
 }
 
 const AT_ONCE_MAX = 16;
-/** Fewer were made there than say how long one has it. */
+/** The minimum number of lock znodes ever created under a parent before the average hold time is estimated. */
 const MADE_MIN = 10;
-/** Of the names that a sequence has given. */
+/** For an id sequence, only this many of the newest znodes are shown. */
 const NEWEST_SHOWN = 5;
 
-/** @returns null for a node that is not there, or may not be read */
+/**
+ * Inspects a znode and its children for a recipe.
+ *
+ * @returns Null if the znode does not exist or is unreadable, or the request budget is spent.
+ */
 export async function lookAt(reader: NodeReader, path: string, wish: LookWish): Promise<Looked | null> {
   const listed = await reader.list(path, wish.watch);
   if (listed === null) return null;
@@ -52,7 +59,8 @@ export async function lookAt(reader: NodeReader, path: string, wish: LookWish): 
   if (folder === null || first === null) return { kind: 'folder', stat, names };
   let read = await readPlaces(reader, path, shownOf(first, wish));
   let recipe = recognise(filled(folder, read));
-  // By its names it was a line, of which others are shown than of what it is.
+  // The child names suggested one recipe, but the values show another. Read the znodes that the real recipe needs, then
+  // classify again.
   if (recipe !== null && recipe.kind !== first.kind) {
     read = new Map([
       ...read,
@@ -92,7 +100,7 @@ const shownOf = (recipe: Recipe, wish: LookWish): Place[] => [
   ...recipe.waiting.slice(0, wish.waitingMax),
 ];
 
-/** As much of a folder as tells what it is; null for one that is none of ours at a glance. */
+/** Reads enough about a znode and its children to classify it. Returns null if it is clearly not a recipe. */
 async function folderOf(
   reader: NodeReader,
   path: string,
@@ -112,17 +120,21 @@ async function folderOf(
   const missing: string[] = [];
   for (const behind of guess.wants) {
     const below = (await reader.list(appendToPath(path, behind), watch))?.names;
-    // What is there and was not read is not empty.
+    // The child exists but could not be listed, so it must not be treated as empty.
     if (below == null && names.includes(behind.slice(1))) return null;
     if (below == null) missing.push(behind);
     beside[behind] = (below ?? []).map((name) => ({ name }));
   }
-  // A semaphore of kazoo's has its limit as its value; Curator's folders have none that counts.
+  // A kazoo semaphore stores its limit as the value of its parent znode. Curator's parent znodes have no meaningful
+  // value.
   const value = guess.wants.includes('-__lock__') ? (await reader.read(path))?.data : undefined;
   return { ...folder, beside, missing, value };
 }
 
-/** Names alone do not tell members of a group, and instances of a service: what the first one is, the others are. */
+/**
+ * Classifies a parent by reading its first child and assuming that the others are alike. Group members and service
+ * instances cannot be recognized by name alone.
+ */
 async function withFirst(reader: NodeReader, folder: Folder): Promise<Folder | null> {
   const [first] = folder.children;
   const read = first && (await reader.read(`${folder.path === '/' ? '' : folder.path}/${first.name}`));
@@ -196,7 +208,8 @@ const participantAt =
   (above: string, read: Values, kind: Recipe['kind']) =>
   (place: Place): Participant => {
     const { node, mode, who } = place;
-    // Of a group, the one that was read stood for the others.
+    // In a group, all members were classified with the stat of the first one, so use a stat only if this znode was
+    // actually read.
     const stat = node === '' ? place.stat : (read.get(node)?.stat ?? null);
     return {
       node: above + node,

@@ -1,4 +1,7 @@
-/** Where locks, elections, groups and services are kept: these paths are inspected first, however large the tree is. */
+/**
+ * The paths at which locks, elections, groups and services are commonly stored. They are inspected first, however large
+ * the tree is.
+ */
 
 import type { Stat } from '../../../core/model/stat.ts';
 import { NAME_TABLE_FOLDERS, SEQUENCE_FOLDERS } from '../../../core/recipes/naming.ts';
@@ -6,7 +9,7 @@ import { inNamespaces, NAMESPACE_CHILDREN_MAX } from '../../../app/core/discover
 import { WELL_KNOWN } from '../../../app/core/discovery/well-known.ts';
 import type { NodeReader } from '../../../app/service/scan/nodes.ts';
 
-/** Relative to the root; nothing below the last name of one is looked at unless the first is there. */
+/** The paths that known products use, relative to the root. A path is inspected only if its first segment exists. */
 const OF_PRODUCTS = [
   'controller',
   'brokers/ids',
@@ -29,7 +32,7 @@ const OF_PRODUCTS = [
   'party',
 ] as const;
 
-/** At the root, or below an application's own name. */
+/** The names that applications commonly use, either at the root or below their own top-level znode. */
 const OF_APPLICATIONS = [
   ...WELL_KNOWN.locks,
   ...WELL_KNOWN.election,
@@ -44,7 +47,7 @@ const OF_APPLICATIONS = [
 ];
 const ALL: readonly string[] = [...OF_APPLICATIONS, ...OF_PRODUCTS, ...NAME_TABLE_FOLDERS, ...SEQUENCE_FOLDERS];
 
-/** Those that this tree has. */
+/** Returns the well-known paths that are worth inspecting in this tree, judged by its top-level znodes. */
 export async function usualPlaces(reader: NodeReader): Promise<string[]> {
   const names = (await reader.list('/'))?.names ?? [];
   const namesOf = async (path: string): Promise<readonly string[] | null | undefined> =>
@@ -61,9 +64,12 @@ export async function usualPlaces(reader: NodeReader): Promise<string[]> {
 
 const SERVICE_FOLDER = new RegExp(`^/(?:${WELL_KNOWN.services.join('|')})/[^/]+$`);
 
-/** Whether a node stands where the folders of services usually do. */
+/** Returns whether a path has the usual form of a service's parent znode, such as `/services/NAME`. */
 export const isServiceFolder = (path: string): boolean => SERVICE_FOLDER.test(path);
 
-/** It had children once; or it is that of a service that nobody has offered yet. */
+/**
+ * Returns whether a znode is an empty parent: it once had children, or it belongs to a service that has never had an
+ * instance.
+ */
 export const isEmptyFolder = (path: string, { numChildren, ephemeralOwner, cversion, dataLength }: Stat): boolean =>
   numChildren === 0 && ephemeralOwner === 0n && (cversion > 0 || (dataLength === 0 && isServiceFolder(path)));

@@ -1,4 +1,4 @@
-/** What was found, made whole: where its sessions are, and what is odd about it. */
+/** Builds the report from the recipes that a search found, adding the client of each session and the findings. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Coordination, CoordinationReport, Participant } from '../contract.ts';
@@ -18,15 +18,15 @@ import type { NodeReader } from '../../../app/service/scan/nodes.ts';
 import { isServiceFolder } from './places.ts';
 import { openLensReader } from '../../lenses/service/lens-reads.ts';
 
-/** Tells of sessions where their clients are; of a file nobody can. */
+/** Looks up the client address and server of each session. For a file, the result is always empty. */
 export type FindPlaces = (sessions: readonly bigint[], signal: CancelSignal) => Promise<SessionPlaces>;
 
-/** The requests for recognising products, if the search itself has a budget. */
+/** The request budget for recognizing products, if the search itself has a budget. */
 const LENS_REQUESTS_MAX = 100;
 const UNBOUNDED_SEARCH_LENS_REQUESTS_MAX = 2_000;
-/** The requests for checking that the znodes of disconnected sessions still exist. */
+/** The request budget for checking that the znodes of disconnected sessions still exist. */
 const RECHECK_REQUESTS_MAX = 50;
-/** The requests that `reportOf` may add to those of a search with a budget. */
+/** The number of requests that `buildRecipeReport` may add to a search that has a budget. */
 export const RESERVED_REQUESTS = LENS_REQUESTS_MAX + RECHECK_REQUESTS_MAX;
 const REQUESTS_PER_DUBBO_INTERFACE = 50;
 const MAX_CONCURRENCY = 16;
@@ -36,9 +36,9 @@ export interface ReportParts {
   readonly places: readonly string[];
   readonly coverage?: CoordinationReport['coverage'];
   readonly findPlaces: FindPlaces;
-  /** The default is the built-in lenses. */
+  /** Defaults to the built-in lenses. */
   readonly lenses?: readonly Lens[];
-  /** Wall clock, ms. */
+  /** The current wall-clock time, in milliseconds since the epoch. */
   readonly nowMs: number;
   readonly signal: CancelSignal;
 }
@@ -50,7 +50,7 @@ export async function reportOf({ found: all, empty, more }: Findable, parts: Rep
   const unspent = reader.remaining;
   const lensRequests = unspent === Infinity ? UNBOUNDED_SEARCH_LENS_REQUESTS_MAX : LENS_REQUESTS_MAX;
   const lensReader = openLensReader(reader, parts, lensRequests);
-  // In an export without ephemeral znodes, every service is empty.
+  // An export without ephemeral znodes would make every service appear empty, so none is reported.
   const services = lensReader.source.hasEphemerals ? emptyServices(outermost, empty) : [];
   const idle = new Set(services.map(({ coordination }) => coordination.path));
   const owned = await deferToLenses([...outermost, ...services], new ProductOwnership(lensReader, lenses));
@@ -79,8 +79,9 @@ export async function reportOf({ found: all, empty, more }: Findable, parts: Rep
 }
 
 /**
- * A client that shuts down cleanly after its znode was read has no connection either. So a session counts as
- * disconnected only if its znode still exists after the connections were listed.
+ * Looks up the sessions of all participants. A client that shuts down cleanly after its znode was read has no
+ * connection either, so a session counts as disconnected only if its znode still exists after the connections were
+ * listed.
  */
 async function locateSessions(
   found: readonly Found[],
@@ -115,7 +116,10 @@ function placed(coordination: Coordination, at: ReadonlyMap<bigint, SessionPlace
   return { ...coordination, holders: coordination.holders.map(place), waiting: coordination.waiting.map(place) };
 }
 
-/** An empty folder beside Curator's services, or where services usually are, is a service that nobody offers. */
+/**
+ * Reports an empty znode as a service without instances if it is a sibling of Curator services or lies at a usual
+ * service path.
+ */
 function emptyServices(found: readonly Found[], empty: readonly string[]): Found[] {
   const bases = new Set(
     found.filter(({ recipe }) => recipe.madeBy === 'Curator').map(({ coordination }) => parentPath(coordination.path)),

@@ -1,7 +1,6 @@
 /**
- * Goes through every node below a path, and looks closer where something belongs to a session or is named as recipes
- * name it. In: an end of a transfer. Must hold: what is in memory are the open folders and what was found, however many
- * nodes there are.
+ * Visits every znode below a path, and inspects more closely wherever a znode is ephemeral or has a recipe's name.
+ * Memory use does not grow with the tree: only the current candidates and the results are held.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -18,7 +17,7 @@ import { lookAt, type Found, type LookWish } from './look.ts';
 import type { NodeReader } from '../../../app/service/scan/nodes.ts';
 import { isEmptyFolder } from './places.ts';
 
-/** More are not kept. */
+/** The scan stops after finding this many recipes. */
 export const FOUND_MAX = 10_000;
 const EMPTY_MAX = 100_000;
 const AT_ONCE_MAX = 16;
@@ -31,7 +30,7 @@ export interface SearchParts {
   readonly onProgress: (nodes: number, found: number) => void;
 }
 
-/** @throws as the walk of an export; CancelledError */
+/** @throws The same errors as the tree walk of an export, or CancelledError. */
 export async function searchBelow(
   root: string,
   { endpoint, reader, wish, control, onProgress }: SearchParts,
@@ -76,11 +75,14 @@ export async function searchBelow(
   return { found, empty, more: found.length >= FOUND_MAX };
 }
 
-/** Folders that were named already, as long as the walk is where they may be named again. */
+/**
+ * Removes duplicate candidates. A candidate is remembered only while the walk is inside the subtree that could produce
+ * it again.
+ */
 class Seen {
   #open: { readonly folder: string; readonly scope: string }[] = [];
 
-  /** The candidates that this znode adds. */
+  /** Returns the candidates for this znode that have not been returned before. */
   see(path: string, entry: SourceEntry): string[] {
     this.#open = this.#open.filter(({ scope }) => isWithin(path, scope));
     const isEphemeral = !isLeft(entry) && entry.stat !== null && entry.stat.ephemeralOwner !== 0n;

@@ -1,4 +1,4 @@
-/** Findings about service registries (Dubbo, Spring Cloud, Curator and others). Pure. */
+/** Derives findings about service registries (Dubbo, Spring Cloud, Curator and others). */
 
 import type { Coordination, Participant } from '../contract.ts';
 import type { Finding } from '../../../app/contract/finding.ts';
@@ -28,7 +28,7 @@ const createFinding = (
   repair: 'open',
 });
 
-/** Ignores everything in `found` that is not a service. */
+/** Returns the findings for the services in `found`. Other recipes are ignored. */
 export function checkServices(found: readonly Found[], nowMs: number): Finding[] {
   const services = found.filter(({ coordination }) => coordination.kind === 'service');
   const isDubboApplication = identifyDubboApplications(services);
@@ -57,7 +57,10 @@ function findPersistentInstances(service: Coordination): Finding[] {
     }));
 }
 
-/** An application is Dubbo's if an interface is mapped to it, or if its siblings have Dubbo instances. */
+/**
+ * Returns a predicate for Dubbo applications. An application counts as one if a Dubbo interface is mapped to it, or if
+ * its siblings have Dubbo instances.
+ */
 function identifyDubboApplications(services: readonly Found[]): (path: string) => boolean {
   const names = new Set(services.flatMap(({ dubbo }) => dubbo?.applications ?? []));
   const parents = new Set(
@@ -70,14 +73,18 @@ function identifyDubboApplications(services: readonly Found[]): (path: string) =
 
 function checkAvailability(service: Coordination, isDubboApplication: (path: string) => boolean): Finding[] {
   const { path, holders, holdersTotal } = service;
-  // Dubbo's consumers also watch retired applications. Whether anything is missing is decided for each interface.
+  // Dubbo's consumers also watch retired applications, so an empty one is only information. Missing providers are
+  // detected per interface instead.
   if (holdersTotal === 0) return [createFinding('noInstance', isDubboApplication(path) ? 'note' : 'wrong', service)];
   const isOutOfService =
     holders.length === holdersTotal && holders.every(({ instance }) => instance?.enabled === false);
   return isOutOfService ? [createFinding('noServingInstance', 'wrong', service)] : [];
 }
 
-/** After a crash and a restart, the older ephemeral znode is normal until its session expires. */
+/**
+ * Finds instances that are registered twice at the same address. After a crash and restart, the older ephemeral znode
+ * is normal until its session expires.
+ */
 function findDuplicates(service: Coordination, nowMs: number): Finding[] {
   const serving = service.holders
     .filter(({ instance }) => instance?.enabled === true && /.:\d+$/.test(instance.address))
@@ -128,7 +135,10 @@ function checkDubboInterface(service: Coordination, dubbo: Service): Finding[] {
   ];
 }
 
-/** One note for all interfaces, because with application-level registration it applies to each of them. */
+/**
+ * Returns one finding for all unverified interfaces together, because with application-level registration every
+ * interface would have one.
+ */
 function findUnverifiedInterfaces(services: readonly Found[]): Finding[] {
   const paths = services
     .filter(({ dubbo }) => dubbo !== undefined && dubbo.unverified.length + dubbo.unjudged.length > 0)

@@ -16,11 +16,11 @@ export interface TreeScan {
 }
 
 /**
- * Scans breadth-first. Each znode costs at least one request, so the scan stops as soon as more znodes are known than
+ * Scans breadth first. Each znode costs at least one request, so the scan stops as soon as more znodes are known than
  * requests remain. A large tree therefore usually costs far less than the budget.
  *
- * @param reader a reader that nothing else uses
- * @param skipped subtrees that were inspected already
+ * @param reader A reader that is used only by this scan.
+ * @param skipped The roots of subtrees that have already been inspected.
  */
 export async function scanSmallTree(
   reader: NodeReader,

@@ -1,4 +1,4 @@
-/** Locks, elections and services, and what is odd about them. */
+/** Messages for the Locks and Services views, and for the problems that they report. */
 
 export const locks = {
   title: {
@@ -183,7 +183,7 @@ export const services = {
   },
 };
 
-/** What is odd, by the code of a finding: a sentence, and what follows from it. */
+/** The title and explanation of each lock or service problem, keyed by finding code. */
 export const finding = {
   holderGone: {
     title: '{name} is held by a disconnected client',

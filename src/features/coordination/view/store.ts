@@ -1,6 +1,6 @@
 /**
- * Who holds what on each connection, for the views of locks and services: read while one of them is looked at. What a
- * search found is read along with it; where that would be too much, it stands still until it is left.
+ * Holds the detected recipes of each connection, and polls them while the Locks or Services view is visible. Paths that
+ * a subtree search found are added to the poll. If there are too many, polling pauses until the user clears the search.
  */
 
 import { defineStore } from 'pinia';
@@ -18,23 +18,23 @@ export type { Coordination, CoordinationReport, Participant } from '../contract.
 export type { Finding } from '../../../app/contract/finding.ts';
 
 export interface CoordinationFacts {
-  /** Null until it is read. */
+  /** The latest report, or null before the first read. */
   readonly report: CoordinationReport | null;
   readonly failure: Failure | null;
-  /** What was searched below a path; null: well-known paths are looked at, again and again. */
+  /** The root of the subtree search whose result is shown, or null while the well-known paths are polled. */
   readonly searched: string | null;
-  /** Found by searches, and looked at with the well-known paths. */
+  /** The paths that earlier searches found. They are polled together with the well-known paths. */
   readonly also: string[];
-  /** A search that runs. */
+  /** The progress of the running search, or null if none is running. */
   readonly search: { readonly path: string; readonly nodes: number; readonly found: number } | null;
 }
 
 const NOTHING: CoordinationFacts = { report: null, failure: null, searched: null, also: [], search: null };
 const ALSO_MAX = 50;
-/** Of local servers, where one tries things out; others are somebody's at work. */
+/** Local servers are polled often because they are used for experiments. Other servers may carry a real workload. */
 const AGAIN_LOCAL_MS = 3_000;
 const AGAIN_MS = 15_000;
-/** Where there is much to read, it is read less often: so long for each request. */
+/** The poll interval is at least this long for each request of the last poll, so large trees are polled less often. */
 const REST_MS = 100;
 const REST_LOCAL_MS = 20;
 
@@ -65,13 +65,17 @@ export const useCoordinationStore = defineStore('coordination', () => {
     return Math.max(isLocal ? AGAIN_LOCAL_MS : AGAIN_MS, (report?.requests ?? 0) * (isLocal ? REST_LOCAL_MS : REST_MS));
   });
 
-  /** Nodes that a search would go through; null where the server does not count them. @throws ApiError */
+  /**
+   * Returns the number of znodes that a search would visit, or null if the server cannot count them.
+   *
+   * @throws ApiError
+   */
   const costOf = async (connectionId: string, path: string): Promise<number | null> =>
     (await backend().call('tree.countNodes', { connectionId, path })).nodes;
 
   const { search, stopSearch } = createSubtreeSearches(of, put, refresh);
 
-  /** Leaves what was searched, for the well-known paths. */
+  /** Discards the search result and resumes polling the well-known paths. */
   function leaveSearch(connectionId: string): void {
     put(connectionId, { searched: null });
     void refresh(connectionId);
@@ -80,7 +84,7 @@ export const useCoordinationStore = defineStore('coordination', () => {
   return { of, put, look: rounds.look, leave: rounds.leave, refresh, costOf, search, stopSearch, leaveSearch };
 });
 
-/** Runs at most one subtree search per connection, and stores its progress and result through `put`. */
+/** Runs at most one subtree search per connection, and stores its progress and result through `update`. */
 function createSubtreeSearches(
   of: (connectionId: string) => CoordinationFacts,
   put: (connectionId: string, part: Partial<CoordinationFacts>) => void,
@@ -95,7 +99,7 @@ function createSubtreeSearches(
     }
   });
 
-  /** Goes through everything below a path. */
+  /** Scans the whole subtree at `path` for recipes. */
   async function search(connectionId: string, path: string, nodesPerSecondMax: number | null): Promise<void> {
     searches.get(connectionId)?.abort.abort();
     const own = { searchId: randomId(), abort: new AbortController() };
@@ -122,7 +126,7 @@ function createSubtreeSearches(
   return { search, stopSearch };
 }
 
-/** What may be said if nothing was found. "None" requires that every znode was examined. */
+/** Selects the message for an empty list. `none` is used only if every znode in the scope was examined. */
 export function whyNone({ search, searched, report }: CoordinationFacts): 'reading' | 'none' | 'noneUsual' {
   if (search !== null) return 'reading';
   return searched !== null || report?.coverage === 'tree' ? 'none' : 'noneUsual';
@@ -135,7 +139,10 @@ function afterSearch(before: CoordinationFacts, path: string, report: Coordinati
     : { report, searched: null, also };
 }
 
-/** A lock has changed hands: its row says so as soon as its queue does, or somebody breaks it a second time. */
+/**
+ * Updates a lock's table row as soon as its holder changes. With a stale row, the user might break the lock a second
+ * time.
+ */
 function showInTable(connectionId: string, now: Coordination): void {
   const store = useCoordinationStore();
   const { report } = store.of(connectionId);
@@ -148,13 +155,17 @@ function showInTable(connectionId: string, now: Coordination): void {
 }
 
 interface Rounds {
-  /** Reads now and again, until as many have left as looked. */
+  /** Starts polling. Polling continues until `unsubscribe` has been called as many times as `subscribe`. */
   readonly look: (connectionId: string) => void;
   readonly leave: (connectionId: string) => void;
   readonly end: (connectionId: string) => void;
 }
 
-/** Reads again while somebody looks and the window can be seen. @param restMsOf how long it rests after a reading */
+/**
+ * Polls while at least one view is subscribed and the window is visible.
+ *
+ * @param getIntervalMs Returns the delay between the end of one poll and the start of the next.
+ */
 function createRounds(
   refresh: (connectionId: string) => Promise<void>,
   restMsOf: (connectionId: string) => number,
@@ -189,14 +200,19 @@ function createRounds(
   };
 }
 
-/** Changes come in storms where a lock is busy: it rests so long, and longer for each request that a long queue took. */
+/**
+ * A busy lock changes in bursts, so reloads are throttled. The delay grows with the number of requests that the last
+ * read needed.
+ */
 const REREAD_AFTER_MS = 250;
 const REREAD_REST_MS = 10;
 
 /**
- * One lock with all who wait, kept current by a watch on its nodes while a component shows it.
+ * Returns one lock with all its waiters. Watches on its znodes keep it up to date while the calling component is
+ * mounted.
  *
- * @param listedOf as the table has it, always at one path. That a client lost its connection changes no node, and is learnt from there
+ * @param getListedLock Returns the lock's row in the table; its path must not change. A disconnect changes no znode and
+ *   fires no watch, so it is detected from this row.
  */
 export function useOneLock(connectionId: string, listedOf: () => Coordination): ShallowRef<Coordination | null> {
   const { path } = listedOf();
@@ -214,7 +230,7 @@ export function useOneLock(connectionId: string, listedOf: () => Coordination): 
       requests = report?.requests ?? 0;
       if (one.value.holders[0]?.node !== listedOf().holders[0]?.node) showInTable(connectionId, one.value);
     } catch {
-      // The view beside it shows what fails; what was read stays.
+      // The main view reports the failure. This panel keeps the last result.
     }
     busy = false;
     if (stale) readSoon();
@@ -226,7 +242,7 @@ export function useOneLock(connectionId: string, listedOf: () => Coordination): 
     timer = setTimeout(() => void read(), Math.max(REREAD_AFTER_MS, requests * REREAD_REST_MS));
   }
   const stop = backend().on('tree.stale', (change) => {
-    // Semaphores and queues have their nodes in folders below or beside their own.
+    // Semaphores and queues store their znodes below their own path or in a sibling of it.
     if (change.connectionId === connectionId && (isWithin(change.path, path) || change.path === `${path}-__lock__`))
       readSoon();
   });

@@ -1,4 +1,4 @@
-/** Locks, elections and services, and what is odd about them. */
+/** Messages for the Locks and Services views, and for the problems that they report. */
 
 import type { Same } from '../../../app/view/i18n/same.ts';
 import type { coordination as en, finding as enFinding, locks as enLocks, services as enServices } from './en.ts';

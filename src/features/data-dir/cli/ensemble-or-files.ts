@@ -10,7 +10,10 @@ import type { PastTree } from '../core/past-tree.ts';
 import type { FilesParts } from './open-files.ts';
 
 export interface EnsembleOrFiles extends OneEnsemble {
-  /** Where a server's files stand for it: their tree. It has no servers then, and writes are answered with NotReadOnly. */
+  /**
+   * The replayed tree, if the command reads a server's data files instead of a live ensemble. In that case there are no
+   * servers, and writes fail with NotReadOnly.
+   */
   readonly past?: PastTree;
 }
 

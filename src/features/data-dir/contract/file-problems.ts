@@ -1,6 +1,6 @@
 /**
- * What can be wrong with a data directory, in English, for the window and the command line. `code` is the coarser
- * category that released JSON has. `{file}`, `{detail}`, `{bytes}`, `{name}` and `{other}` are placeholders.
+ * English messages for the problems of a data directory, shared by the UI and the CLI. `code` is the broader category
+ * that appears in JSON output. `{file}`, `{detail}`, `{bytes}`, `{name}` and `{other}` are placeholders.
  */
 
 export const FILE_PROBLEMS = {
@@ -96,7 +96,7 @@ export const FILE_PROBLEMS = {
 } as const;
 export type FileProblemReason = keyof typeof FILE_PROBLEMS;
 
-/** Why a file was not used. */
+/** The messages that explain why a file in a data directory was skipped. */
 export const SKIP_REASONS = {
   conflict:
     'Skipped {name}: it has other transactions than {other} at the same zxids, and fits the remaining files less well. It may be from another ensemble; open it by itself to read it',
@@ -111,7 +111,7 @@ export const SKIP_REASONS = {
 } as const;
 export type SkipReason = keyof typeof SKIP_REASONS;
 
-/** What may be recommended when a server does not start. */
+/** The recovery steps that may be recommended when a server cannot start. */
 export const REMEDIES = {
   resync:
     'If the other servers have a quorum without this one: stop it, move version-2 out of both dataDir and dataLogDir, keep myid, and start it. It copies all data from the leader.',

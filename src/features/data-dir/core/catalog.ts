@@ -21,24 +21,27 @@ import { parseCompression, parseServerName } from './server-names.ts';
 
 export interface SnapshotFile {
   readonly file: DataFile;
-  /** From the name, which says where the snapshot began. Without such a name, where it ended. */
+  /**
+   * The zxid at which the snapshot began, taken from the file name. For a renamed file, it is the zxid at which the
+   * snapshot ended.
+   */
   readonly zxid: bigint;
 }
 
 export interface Catalog {
-  /** Oldest first. */
+  /** The snapshots, oldest first. */
   readonly snapshots: readonly SnapshotFile[];
-  /** Oldest first. */
+  /** The transaction logs, oldest first. */
   readonly logs: readonly IndexedLog[];
   /** Files that are named like logs, so a server reads them, but that are not in `logs`. */
   readonly unusedLogs: readonly IndexedLog[];
   readonly skipped: readonly SkippedFile[];
-  /** Those of `logs` that may be from another server or ensemble. */
+  /** The entries of `logs` that may be from another server or ensemble. */
   readonly suspectLogs: readonly SuspectLog[];
 }
 
 const MAX_CONCURRENCY = 8;
-/** Files of a server that hold no znodes. */
+/** Matches the server files that hold no znodes. */
 const BOOKKEEPING = /^(?:myid|(?:current|accepted)Epoch(?:\.tmp)?|updatingEpoch|initialize|zookeeper_server\.pid)$/;
 
 const ignore = (): void => undefined;
@@ -59,17 +62,17 @@ const describeSkipped = ({ name }: Pick<DataFile, 'name'>, reason: SkippedFile['
   confidence: 'confirmed',
 });
 
-/** The name under which a server reads a snapshot with this zxid and this content. */
+/** Returns the file name that a server expects for a snapshot with this zxid and compression. */
 export function formatSnapshotName({ file: { name, content }, zxid }: SnapshotFile): string {
   const compression = content.kind === 'snapshot' ? content.compression : parseCompression(name);
   return snapshotName(zxid, compression === null ? '' : `.${compression}`);
 }
 
-/** The uncompressed bytes of a snapshot. */
+/** Streams the uncompressed bytes of a snapshot. */
 export const unpackSnapshot = ({ gzip }: DataFiles, file: DataFile): Chunks =>
   new SnapshotCodecs(gzip).unpack(formatSnapshotName({ file, zxid: 0n }), file.chunks());
 
-/** @returns 0 for a damaged snapshot, which `inspect` then reports */
+/** @returns 0 for a damaged snapshot. `inspect` reports the damage later. */
 async function readSnapshotZxid(files: DataFiles, file: DataFile, signal: CancelSignal): Promise<bigint> {
   const target = { ...DISCARDING_TARGET, addNode: () => throwIfCancelled(signal) };
   return readNamelessSnapshot(unpackSnapshot(files, file), target).catch((error: unknown) => {
@@ -86,14 +89,15 @@ async function identifySnapshots(files: DataFiles, candidates: readonly DataFile
     if (zxid === null) renamed.push(file);
     else snapshots.push({ file, zxid });
   }
-  // Beside a server's own snapshots, a renamed one may come from anywhere, and must not replace their tree.
+  // If the server's own snapshots are present, skip renamed ones. Their origin is unknown, so they must not replace the
+  // server's tree.
   const skipped = snapshots.length === 0 ? [] : renamed.map((file) => describeSkipped(file, 'extraSnapshot'));
   if (snapshots.length === 0)
     for (const file of renamed) snapshots.push({ file, zxid: await readSnapshotZxid(files, file, signal) });
   return { snapshots: snapshots.sort(byZxid), skipped };
 }
 
-/** A log that may not be read is kept, and fails only the commands that need it. */
+/** An unreadable log stays in the catalog, so that only the commands that need it fail. */
 function ignoreFileFailure(error: unknown): null {
   if (error instanceof UsageError) return null;
   throw error;
@@ -118,7 +122,10 @@ async function identifyLogs(candidates: readonly DataFile[], snapshots: readonly
   return { all: probed.map(({ log }) => log), skipped, suspects: suspects ?? [] };
 }
 
-/** @throws UsageError FileFailed; CancelledError */
+/**
+ * @throws UsageError FileFailed if a file cannot be read.
+ * @throws CancelledError if the signal is cancelled.
+ */
 export async function identifyFiles(files: DataFiles, signal: CancelSignal): Promise<Catalog> {
   const candidates = { snapshot: [] as DataFile[], log: [] as DataFile[] };
   const unusedLogs: IndexedLog[] = [];

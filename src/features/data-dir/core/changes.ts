@@ -1,4 +1,7 @@
-/** Searches the logs. Must hold: one block is in memory at a time, and none is read that its index rules out. */
+/**
+ * Searches the transaction logs. Only one block is in memory at a time, and blocks that the index rules out are not
+ * read.
+ */
 
 import { CHANGE_KINDS, type ChangeQuery, type LoggedChange } from '../contract.ts';
 import type { TxnHeader } from '../../../server/txn/transaction.ts';
@@ -14,18 +17,23 @@ import type { ReadWatch } from './ports.ts';
 export interface FoundTxn {
   readonly header: TxnHeader;
   readonly multi: boolean;
-  /** Those that fit; never none. */
+  /** The operations of the transaction that match the query. There is always at least one. */
   readonly parts: readonly TxnPart[];
 }
 
 export interface LogQuery extends ChangeQuery {
-  /** The newest first. */
+  /** Whether to search backwards, newest first. */
   readonly back?: boolean;
-  /** Of the session, only its beginning, its end and the ephemerals that it created. */
+  /** Matches only the creation and closing of the session, and the ephemeral znodes that it created. */
   readonly introductions?: boolean;
 }
 
-/** The transactions that fit, each once. @throws UsageError FileFailed; CancelledError */
+/**
+ * Yields each matching transaction once.
+ *
+ * @throws UsageError FileFailed if a log cannot be read.
+ * @throws CancelledError if the signal is cancelled.
+ */
 export async function* findChanges(dir: DataDir, query: LogQuery, watch: ReadWatch): AsyncGenerator<FoundTxn, void> {
   const { session, sinceMs = -Infinity, untilMs = Infinity, back = false } = query;
   let { firstZxid = 0n, lastZxid = ZXID_MAX } = query;
@@ -45,7 +53,7 @@ export async function* findChanges(dir: DataDir, query: LogQuery, watch: ReadWat
         continue;
       const parts = partsOf(body).filter((part) => partFits(part, query));
       if (parts.length === 0) continue;
-      // A learner may have logged a transaction twice.
+      // A learner may have logged a transaction twice, so exclude this zxid from the rest of the search.
       if (back) lastZxid = zxid - 1n;
       else firstZxid = zxid + 1n;
       yield { header, parts, multi: body.type === Op.multi };
@@ -53,12 +61,12 @@ export async function* findChanges(dir: DataDir, query: LogQuery, watch: ReadWat
   }
 }
 
-/** The first that `findChanges` finds; null for none. */
+/** Returns the first result of `searchTxnLogs`, or null if there is none. */
 export async function firstChange(dir: DataDir, query: LogQuery, watch: ReadWatch): Promise<FoundTxn | null> {
   return (await findChanges(dir, query, watch).next()).value ?? null;
 }
 
-/** Whether a part is of the query's kinds and path. */
+/** Whether an operation matches the kinds and the path of the query. */
 export function partFits({ kind, path, body }: TxnPart, query: LogQuery): boolean {
   if (query.kinds?.includes(kind) === false) return false;
   if (query.introductions === true && kind !== 'createSession' && kind !== 'closeSession' && !createsEphemeral(body))
@@ -75,7 +83,7 @@ function blockTest({
   introductions,
 }: LogQuery): (block: LogBlock) => boolean {
   const bits = kinds.reduce((all, kind) => all | kindBit(kind), 0);
-  // Of each list, one key must be there.
+  // A block can match only if its Bloom filter contains at least one key from each list.
   const needed: number[][] = [];
   if (session !== undefined)
     needed.push([sessionKey(session, introductions === true ? KeyRole.introduced : KeyRole.acted)]);
@@ -91,7 +99,7 @@ function blockTest({
     (has & bits) !== 0 && needed.every((keys) => keys.some((key) => bloom === null || mayHave(bloom, key)));
 }
 
-/** A transaction's header as views and scripts get it. */
+/** Converts a transaction header to the fields that the UI and the JSON output use. */
 export const headerFields = ({
   zxid,
   timeMs,

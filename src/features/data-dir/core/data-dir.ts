@@ -1,4 +1,4 @@
-/** The snapshots and logs of one server, in order. Logs are indexed only when they are needed. */
+/** Gives ordered access to the snapshots and logs of one server. Logs are indexed only when they are needed. */
 
 import { decodeUtf8 } from '../../../core/base/text.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -15,13 +15,13 @@ import type { LogBlock } from './log/index-format.ts';
 import { readRange, type IndexedLog } from './log/indexed-log.ts';
 import type { DataFiles, ReadWatch } from './ports.ts';
 
-/** Above every zxid. */
+/** An upper bound for all zxids. */
 export const ZXID_MAX = (1n << 63n) - 1n;
 const NODES_BETWEEN_NEWS = 4_096;
 
 export class DataDir implements Catalog {
   readonly files: DataFiles;
-  /** Oldest first. */
+  /** The snapshots, oldest first. */
   readonly snapshots: readonly SnapshotFile[];
   readonly logs: readonly IndexedLog[];
   readonly unusedLogs: readonly IndexedLog[];
@@ -37,7 +37,12 @@ export class DataDir implements Catalog {
     this.suspectLogs = catalog.suspectLogs;
   }
 
-  /** Identifies the files by their content. If that fails, it closes them. @throws UsageError FileFailed; CancelledError */
+  /**
+   * Identifies the files by their content, and closes them if that fails.
+   *
+   * @throws UsageError FileFailed if a file cannot be read.
+   * @throws CancelledError if the signal is cancelled.
+   */
   static async open(files: DataFiles, signal: CancelSignal): Promise<DataDir> {
     try {
       return new DataDir(files, await identifyFiles(files, signal));
@@ -47,7 +52,7 @@ export class DataDir implements Catalog {
     }
   }
 
-  /** The same files, with every log read again instead of trusting its stored index. */
+  /** Returns a copy that reads every log again instead of trusting its stored index. */
   withoutIndexes(): DataDir {
     const { snapshots, skipped, suspectLogs } = this;
     const logs = this.logs.map((log) => log.withoutIndex());
@@ -55,7 +60,10 @@ export class DataDir implements Catalog {
     return new DataDir(this.files, { snapshots, logs, unusedLogs, skipped, suspectLogs });
   }
 
-  /** The logs that may hold a zxid or later ones. A log without transactions says nothing about its predecessor's end. */
+  /**
+   * Returns the logs that may contain `zxid` or later transactions. An empty log is no starting point, because it does
+   * not show where the previous log ends.
+   */
   logsFrom(zxid: bigint): IndexedLog[] {
     return this.logs.slice(
       Math.max(
@@ -65,7 +73,7 @@ export class DataDir implements Catalog {
     );
   }
 
-  /** The blocks that reach into a range of zxids. @throws as IndexedLog.index */
+  /** Yields the log blocks that overlap a range of zxids. Throws the same errors as `IndexedLog.index`. */
   async *blocks(
     firstZxid: bigint,
     lastZxid: bigint,
@@ -85,7 +93,10 @@ export class DataDir implements Catalog {
     }
   }
 
-  /** Whether nothing is missing between two transactions. Between epochs only a snapshot's name can show that something is. */
+  /**
+   * Whether no transaction is missing between two zxids. At an epoch change, only a snapshot named after a zxid in
+   * between can reveal a gap.
+   */
   adjoins(before: bigint, after: bigint): boolean {
     if (after <= before + 1n) return true;
     return (
@@ -94,7 +105,13 @@ export class DataDir implements Catalog {
     );
   }
 
-  /** Streams a snapshot into a target. @returns what is wrong with it; null when it is sound @throws UsageError FileFailed; CancelledError */
+  /**
+   * Streams a snapshot into a target.
+   *
+   * @returns A description of the damage, or null if the snapshot is valid.
+   * @throws UsageError FileFailed if the file cannot be read.
+   * @throws CancelledError if the signal is cancelled.
+   */
   async readSnapshot(
     { file, zxid }: SnapshotFile,
     target: Partial<SnapshotTarget>,
@@ -117,7 +134,7 @@ export class DataDir implements Catalog {
     }
   }
 
-  /** The text of `myid` or of an epoch file; null if there is no such file. */
+  /** Reads `myid` or an epoch file as text. Returns null if the file does not exist. */
   async readSmallFile(name: string): Promise<string | null> {
     const file = this.files.files.find((each) => each.name === name);
     return file === undefined ? null : decodeUtf8(await readRange(file, 0, 64));

@@ -1,6 +1,7 @@
 /**
- * Checks a server's files, and predicts whether Apache ZooKeeper starts on them with all its data. The rules are those of
- * FileTxnSnapLog.restore and QuorumPeer.loadDataBase; test/interop/data-dir-verdicts.test.ts compares them with a server.
+ * Checks a server's files, and predicts whether Apache ZooKeeper can start from them without losing data. The rules
+ * follow FileTxnSnapLog.restore and QuorumPeer.loadDataBase. An interop test compares the predictions with a real
+ * server.
  */
 
 import type { Inspection, LogSpan } from '../contract.ts';
@@ -18,9 +19,10 @@ import type { ReadWatch } from './ports.ts';
 import { spansOf } from './summary.ts';
 
 /**
- * @param dir from `withoutIndexes`, so that every byte is checked
- * @param maxBuffer the server's jute.maxbuffer, if it is known
- * @throws UsageError FileFailed; CancelledError
+ * @param dir The result of `withoutIndexes`, so that every byte is checked.
+ * @param maxBuffer The server's jute.maxbuffer, if it is known.
+ * @throws UsageError FileFailed if a file cannot be read.
+ * @throws CancelledError if the signal is cancelled.
  */
 export async function inspectFiles(
   dir: DataDir,
@@ -58,7 +60,7 @@ export async function inspectFiles(
   };
 }
 
-/** Such a log affects the verdict only if a server would replay it. */
+/** A log that may be from another ensemble affects the verdict only if a server would replay it. */
 function checkSuspectLogs({ dir, baseZxid }: CheckContext): CheckedProblem[] {
   return dir.suspectLogs.map(({ name, other, lastZxid, confidence }) =>
     createProblem('otherHistory', { file: name, detail: other, confidence, castsDoubt: lastZxid > baseZxid }),
@@ -82,7 +84,8 @@ function checkTree(context: CheckContext): CheckedProblem[] {
   const problems: CheckedProblem[] = [];
   if (past?.snapshot == null) {
     const hasFullLog = past !== null && past.precision !== 'partial';
-    // With all logs, 3.4 starts, and so do later releases with snapshot.trust.empty. The files show neither.
+    // With complete logs, 3.4 starts without a snapshot, and so do later releases with snapshot.trust.empty. The files
+    // show neither the release nor the setting.
     const confidence = hasFullLog ? 'inferred' : 'confirmed';
     if (dir.snapshots.length > 0 || !(isIncomplete || hasFullLog))
       problems.push(createProblem('noSnapshot', { fatal: true, confidence }));
@@ -101,7 +104,7 @@ function checkTree(context: CheckContext): CheckedProblem[] {
   ];
 }
 
-/** How many transactions after a zxid the logs have, damaged ones too. */
+/** Counts the logged transactions after a zxid, including damaged ones. */
 export async function countAfter(dir: DataDir, zxid: bigint, { signal }: ReadWatch): Promise<number> {
   let lost = 0;
   for (const log of dir.logsFrom(zxid)) {
@@ -113,7 +116,7 @@ export async function countAfter(dir: DataDir, zxid: bigint, { signal }: ReadWat
     if (damage !== undefined && (blocks.at(-1)?.lastZxid ?? log.zxid) >= zxid)
       lost += damage.entriesAfter + (damage.torn ? 0 : 1);
   }
-  // A log whose header is destroyed had at least one.
+  // A log with a corrupt header contained at least one transaction.
   for (const log of dir.unusedLogs)
     if (log.zxid > zxid && log.file.content.kind === 'other') lost += (await log.index(signal)).damages.length;
   return lost;

@@ -1,4 +1,4 @@
-/** One node through time, without building a tree. */
+/** Reconstructs the history of a single znode without building the whole tree. */
 
 import { equalBytes } from '../../../core/base/bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
@@ -17,7 +17,10 @@ import { spansOf } from './summary.ts';
 
 const FIELDS_MAX = 4;
 
-/** The changes of a node, the newest first. Before 3.6 the end of a session does not name its ephemerals: it is looked up. */
+/**
+ * Yields the changes of a znode, newest first. Before 3.6, a closeSession transaction does not list the ephemeral
+ * znodes that it deletes, so it is looked up by session.
+ */
 export async function* changesOfNode(
   dir: DataDir,
   path: string,
@@ -50,7 +53,11 @@ export async function* changesOfNode(
   yield* findChanges(dir, { path, exact: true, lastZxid, back: true }, watch);
 }
 
-/** One page of a node's life. @param deletions tell which deletions were part of something larger */
+/**
+ * Returns one page of a znode's history.
+ *
+ * @param deletions Used to mark a delete that was part of a larger deletion, such as `deleteall`.
+ */
 export async function lifeOf(
   changes: AsyncIterable<FoundTxn>,
   deletions: readonly DeletionRun[],
@@ -86,7 +93,7 @@ function changedFields(...values: readonly (Uint8Array | null)[]): string[] {
   return fields.length > FIELDS_MAX ? [] : fields;
 }
 
-/** The kind of a node by its owner as it is stored. */
+/** Derives the kind and TTL of a znode from its stored `ephemeralOwner`. */
 export function kindOfOwner(owner: bigint): Pick<TransferNode, 'kind' | 'ttlMs'> {
   const kind = ({ none: 'persistent', session: 'ephemeral', container: 'container', ttl: 'ttl' } as const)[
     ownerKind(owner, true)
@@ -100,7 +107,10 @@ interface Known {
   readonly owner: bigint;
 }
 
-/** A node after a transaction; null where it is not there, or its value is not known. */
+/**
+ * Returns a znode as it was after the given transaction. Returns null if it did not exist then, or if its value is
+ * unknown.
+ */
 export async function nodeAt(dir: DataDir, path: string, zxid: bigint, watch: ReadWatch): Promise<TransferNode | null> {
   const span = (await spansOf(dir, watch, zxid + 1n)).at(-1);
   const firstZxid = span?.firstZxid ?? 0n;
@@ -134,7 +144,10 @@ export async function nodeAt(dir: DataDir, path: string, zxid: bigint, watch: Re
   return { data: data?.slice() ?? null, acl: acl?.slice() ?? null, aclMasked: false, stat: null, ...kind };
 }
 
-/** From the oldest sound snapshot of a range, which is the least likely to have something later. */
+/**
+ * Reads a znode from the oldest valid snapshot in a zxid range. Snapshots are fuzzy, and the oldest is the least likely
+ * to contain later changes.
+ */
 async function inSnapshot(
   dir: DataDir,
   path: string,

@@ -1,4 +1,4 @@
-/** The tree of a moment: which moments the files have, and from which snapshot each is reached. */
+/** Rebuilds the tree at a point in time, by choosing a snapshot and replaying the logs from it. */
 
 import { UsageError } from '../../../core/model/errors.ts';
 import { counterOf, formatId } from '../../../core/model/zxid.ts';
@@ -8,7 +8,7 @@ import { PastTree } from './past-tree.ts';
 import type { ReadWatch } from './ports.ts';
 import { spansOf } from './summary.ts';
 
-/** The last moment at or before a zxid that the files have; null for none. */
+/** Returns the last zxid at or before `zxid` that the files contain, or null if there is none. */
 async function zxidAtOrBefore(dir: DataDir, zxid: bigint, watch: ReadWatch): Promise<bigint | null> {
   const named = dir.snapshots.findLast((snapshot) => snapshot.zxid <= zxid)?.zxid ?? null;
   const newest = await dir.blocks(named ?? 0n, zxid, true, watch).next();
@@ -17,7 +17,11 @@ async function zxidAtOrBefore(dir: DataDir, zxid: bigint, watch: ReadWatch): Pro
   return lastZxid < zxid ? lastZxid : zxid;
 }
 
-/** The last transaction at or before a time. @throws UsageError NoSuchMoment */
+/**
+ * Returns the zxid of the last transaction at or before a time.
+ *
+ * @throws UsageError NoSuchMoment if the logs have no transaction that early.
+ */
 export async function zxidAtTime(dir: DataDir, atMs: number, watch: ReadWatch): Promise<bigint> {
   const found = await firstChange(dir, { untilMs: atMs, back: true }, watch);
   if (found === null)
@@ -28,7 +32,13 @@ export async function zxidAtTime(dir: DataDir, atMs: number, watch: ReadWatch): 
   return found.header.zxid;
 }
 
-/** The last whole state: the newest sound snapshot, and the logs to their end or first hole. @throws UsageError BadDataDirectory, FileFailed; CancelledError */
+/**
+ * Loads the newest valid snapshot, and replays the logs up to their end or the first gap.
+ *
+ * @throws UsageError BadDataDirectory if there is no valid snapshot and no readable transaction, or FileFailed if a
+ *   file cannot be read.
+ * @throws CancelledError if the signal is cancelled.
+ */
 export async function newestTree(dir: DataDir, watch: ReadWatch): Promise<PastTree> {
   let past: PastTree | null = null;
   for (const snapshot of dir.snapshots.toReversed()) past ??= await PastTree.ofSnapshot(dir, snapshot, watch);
@@ -45,12 +55,17 @@ export async function newestTree(dir: DataDir, watch: ReadWatch): Promise<PastTr
   return past;
 }
 
-/** The tree after a transaction. @throws UsageError NoSuchMoment, FileFailed; CancelledError */
+/**
+ * Rebuilds the tree as it was after a transaction.
+ *
+ * @throws UsageError NoSuchMoment if the files lack the zxid, or FileFailed if a file cannot be read.
+ * @throws CancelledError if the signal is cancelled.
+ */
 export async function treeAt(dir: DataDir, wanted: bigint, watch: ReadWatch): Promise<PastTree> {
   const zxid = await zxidAtOrBefore(dir, wanted, watch);
   if (zxid === null && counterOf(wanted) === 0 && dir.logs[0]?.zxid === wanted + 1n)
     return PastTree.before(wanted + 1n);
-  // An epoch's zxid 0 is no transaction: it stands for the state that the epoch began with.
+  // A zxid with counter 0 is not a transaction. It represents the state at the start of its epoch.
   const beginsEpoch = counterOf(wanted) === 0 && (await zxidAtOrBefore(dir, wanted + 1n, watch)) === wanted + 1n;
   if (zxid === null || (zxid !== wanted && !beginsEpoch)) throw noSuchMoment(wanted, zxid);
   let inexact: PastTree | null = null;
@@ -60,7 +75,7 @@ export async function treeAt(dir: DataDir, wanted: bigint, watch: ReadWatch): Pr
     await past.advance(dir, zxid, watch);
     if (past.zxid !== zxid) break;
     if (past.precision === 'exact') return past;
-    // The snapshot before was finished by then: still older ones would give the same.
+    // This second snapshot was already complete at the target zxid, so older snapshots would give the same result.
     if (inexact !== null) return inexact;
     inexact = past;
   }
@@ -79,7 +94,11 @@ function noSuchMoment(wanted: bigint, nearest: bigint | null): UsageError {
   );
 }
 
-/** What is written anywhere must be known whole. @throws UsageError NoSuchMoment */
+/**
+ * Guards operations that write a tree anywhere, which require complete values and ACLs.
+ *
+ * @throws UsageError NoSuchMoment if the tree was built without a snapshot and is incomplete.
+ */
 export function refusePartial({ precision, zxid }: PastTree): void {
   if (precision === 'partial')
     throw new UsageError(

@@ -1,4 +1,7 @@
-/** A tree as the files of a server that starts on it: one snapshot, taken at rest. */
+/**
+ * Converts a tree into a data directory from which a server can start. The directory has a single snapshot, which is
+ * not fuzzy.
+ */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
 import { snapshotName } from '../../../server/log/file-names.ts';
@@ -10,10 +13,14 @@ import { refusePartial } from './moments.ts';
 import type { PastTree } from './past-tree.ts';
 import type { NewFiles } from './ports.ts';
 
-/** The tree is not to be used afterwards. @throws UsageError NoSuchMoment for one that is not whole */
+/**
+ * The caller must not use the tree afterwards.
+ *
+ * @throws UsageError NoSuchMoment if the tree is incomplete.
+ */
 export function filesOfTree(past: PastTree): Map<string, Chunks> {
   refusePartial(past);
-  // A server must not give out a zxid again that a node has.
+  // The server must not reuse a zxid that a znode already has.
   if (past.horizon > past.zxid) past.tree.lastZxid = past.horizon;
   const source = past.database.snapshot();
   // With digests switched off, 3.9 mistakes a digest for the last zxid and rejects the snapshot.
@@ -21,7 +28,7 @@ export function filesOfTree(past: PastTree): Map<string, Chunks> {
   return new Map([[`version-2/${snapshotName(past.zxid)}`, chunks]]);
 }
 
-/** The same with what a member of an ensemble has besides: its id, and epochs that fit. */
+/** Like `createDataDirFiles`, but adds the files of an ensemble member: `myid` and consistent epoch files. */
 export async function repairedFiles(dir: DataDir, past: PastTree): Promise<NewFiles> {
   const files = filesOfTree(past);
   const [myid, current, accepted] = await Promise.all(
@@ -29,7 +36,7 @@ export async function repairedFiles(dir: DataDir, past: PastTree): Promise<NewFi
   );
   if (myid != null) files.set('myid', [encodeUtf8(`${myid}\n`)]);
   if (current == null && accepted == null) return files;
-  // With a later epoch than its data it would win elections against members that have more.
+  // If currentEpoch were newer than the data, this server would win elections against members that have more data.
   const epoch = epochOf(past.zxid);
   files.set('version-2/currentEpoch', [encodeUtf8(String(epoch))]);
   files.set('version-2/acceptedEpoch', [

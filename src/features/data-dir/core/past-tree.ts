@@ -1,6 +1,6 @@
 /**
- * A tree that began with a snapshot, or with nothing, and goes forward through the logs. A snapshot is written while the
- * server works: it has parts of later changes, and the tree is exact only once the replay has passed them.
+ * A tree that starts from a snapshot, or empty, and advances by replaying the logs. Snapshots are fuzzy: they can
+ * include some later changes, so the tree is exact only after the replay has passed those changes.
  */
 
 import type { Precision } from '../../../app/contract/sources.ts';
@@ -16,23 +16,26 @@ import { partsOf } from './log/parts.ts';
 import type { ReadWatch } from './ports.ts';
 import { parseServerName } from './server-names.ts';
 
-/** Before 3.6 nothing tells when a snapshot was finished, and later deletions leave no trace in it. None takes this long. */
+/**
+ * An upper bound on the time needed to write a snapshot. Before 3.6, a snapshot does not record when it was finished,
+ * and deletes during the write leave no trace in it.
+ */
 const SNAPSHOT_MS_MAX = 10 * 60_000;
 
 const later = (a: bigint, b: bigint): bigint => (a > b ? a : b);
 
 export class PastTree {
   readonly database = new ZkDatabase({ extendedTypes: true, digestEnabled: true });
-  /** Of the last transaction, or of the snapshot's newest node. */
+  /** The time of the last replayed transaction, or of the newest znode in the snapshot. */
   atMs = 0;
-  /** The last transaction of which the snapshot is known to have something. */
+  /** The highest zxid whose effects are known to be in the snapshot. */
   horizon = 0n;
-  /** The snapshot that it began with. */
+  /** The snapshot from which the tree was loaded. */
   snapshot: SnapshotFile | null = null;
   /** The zxid from which the logs are replayed. */
   #baseZxid = 0n;
   #partial = false;
-  /** Whether the snapshot has nothing beyond `horizon`. */
+  /** Whether the snapshot certainly contains no changes after `horizon`. */
   #bounded = true;
   /** A renamed snapshot does not say where it began, so changes made while it was written may be missing. */
   #mayLackChanges = false;
@@ -40,7 +43,7 @@ export class PastTree {
   #firstMs: number | null = null;
   #last: Transaction | null = null;
 
-  /** @returns null for a snapshot that is damaged @throws as DataDir.readSnapshot */
+  /** Returns null if the snapshot is damaged. Throws the same errors as `DataDir.readSnapshot`. */
   static async ofSnapshot(dir: DataDir, snapshot: SnapshotFile, watch: ReadWatch): Promise<PastTree | null> {
     const past = new PastTree();
     const { database } = past;
@@ -59,7 +62,7 @@ export class PastTree {
         finish(zxid, digest) {
           database.finish(zxid, null);
           past.horizon = later(newest, digest?.zxid ?? 0n);
-          // One that is named after the beginning of an epoch was taken at rest.
+          // A snapshot named after the start of an epoch was taken while no writes were in progress.
           past.#bounded = digest !== null || counterOf(zxid) === 0;
           past.#snapshotHasDigest = digest !== null;
           const isRenamed = parseServerName(snapshot.file.name, 'snapshot') === null;
@@ -75,7 +78,10 @@ export class PastTree {
     return problem === null ? past : null;
   }
 
-  /** For logs without a snapshot. From the very first transaction on (3.4) nothing is missing. */
+  /**
+   * Creates an empty tree for logs without a snapshot. The tree is complete only if the logs start at the very first
+   * transaction, as they can in 3.4.
+   */
   static before(firstZxid: bigint): PastTree {
     const past = new PastTree();
     past.tree.lastZxid = firstZxid - 1n;
@@ -105,7 +111,10 @@ export class PastTree {
     return this.#last?.digest != null && this.#last.digest !== this.tree.digest;
   }
 
-  /** Since 3.6 each transaction carries the digest of the tree after it, which decides. */
+  /**
+   * How exact the tree is. Since 3.6, each transaction carries the digest of the resulting tree, which settles the
+   * question.
+   */
   get precision(): Precision {
     if (this.#partial) return 'partial';
     if (this.zxid < this.horizon) return 'about';
@@ -114,15 +123,15 @@ export class PastTree {
     return this.#bounded || this.atMs - (this.#firstMs ?? this.atMs) > SNAPSHOT_MS_MAX ? 'exact' : 'about';
   }
 
-  /** The first log that went into this tree and may be from another server or ensemble. */
+  /** Returns the first replayed log that may be from another server or ensemble. */
   findSuspectSource({ suspectLogs }: DataDir): SuspectLog | undefined {
     return findSuspectLog(suspectLogs, this.#baseZxid + 1n, this.zxid);
   }
 
   /**
-   * Goes forward to a zxid, or to the first hole before it.
+   * Replays the logs up to `zxid`, or up to the first gap before it.
    *
-   * @param before sees each transaction before it is applied
+   * @param onBeforeApply Called with each transaction before it is applied.
    */
   async advance(dir: DataDir, zxid: bigint, watch: ReadWatch, before?: (txn: Transaction) => void): Promise<void> {
     for await (const [block, log] of dir.blocks(this.zxid, zxid, false, watch)) {
@@ -139,14 +148,15 @@ export class PastTree {
         this.#firstMs ??= this.atMs;
       }
     }
-    // A server writes one snapshot at a time, and none has more than was logged.
+    // The snapshot cannot extend past the start of the next snapshot, because a server writes one at a time. Nor can it
+    // extend past the end of the logs.
     const base = this.snapshot?.zxid ?? 0n;
     this.#bounded ||=
       dir.snapshots.some((next) => next.zxid > base && next.zxid <= this.zxid) ||
       (this.zxid > base && (await dir.blocks(this.zxid + 1n, ZXID_MAX, false, watch).next()).done === true);
   }
 
-  /** Nodes that must have been there; nothing else is known of them. */
+  /** Creates empty placeholders for the znodes that must have existed for this transaction to succeed. */
   #supplyMissing({ body }: Transaction): void {
     for (const { kind, path } of partsOf(body)) {
       const lineage = path === null ? [] : pathLineage(path);

@@ -1,66 +1,81 @@
-/** A server's files as the platform hands them in. Nothing here can change one. */
+/**
+ * Defines the interfaces through which the platform provides a server's files. The original files are strictly
+ * read-only.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Chunks, StreamCodec } from '../../../server/log/stream-codec.ts';
 
-/** What the first bytes of a file show. */
+/** The format of a file, as detected from its first bytes. */
 export interface FileContent {
   readonly kind: 'snapshot' | 'log' | 'other' | 'unreadable';
   readonly compression: 'gz' | 'snappy' | null;
 }
 
 export interface DataFile {
-  /** Without its folder. */
+  /** The file name without its directory. */
   readonly name: string;
   readonly bytes: number;
   readonly content: FileContent;
-  /** Its bytes from one offset to before another. @throws UsageError FileFailed */
+  /**
+   * Streams the bytes from offset `from` (inclusive) to `to` (exclusive).
+   *
+   * @throws UsageError FileFailed if the file cannot be read.
+   */
   chunks(from?: number, to?: number): AsyncIterable<Uint8Array>;
-  /** Whether a server has written to it since it was listed. */
+  /** Whether a server has written to the file since it was listed. */
   hasChanged(): Promise<boolean>;
-  /** What `keepIndex` was given for this state of the file; null for nothing. */
+  /** Returns the index that `saveCachedIndex` stored for this version of the file, or null if there is none. */
   keptIndex(): Promise<Uint8Array | null>;
-  /** Beside the app's data. Never rejects: what is not kept is made again. */
+  /** Stores the index in the app's data directory. Never rejects, because a missing index is simply rebuilt. */
   keepIndex(index: Uint8Array): Promise<void>;
 }
 
 export interface DataFiles {
-  /** Of the folder, file or archive; absolute. */
+  /** The absolute path of the directory, file or archive that was opened. */
   readonly path: string;
-  /** What `path` names. Only a zoo.cfg (`config`) is certain to cover both dataDir and dataLogDir. */
+  /** What `path` refers to. Only a zoo.cfg (`config`) is certain to cover both dataDir and dataLogDir. */
   readonly scope: 'file' | 'folder' | 'config';
-  /** Everything in the folders of one server's snapshots and logs, and its `myid`. */
+  /** All files in the snapshot and log directories of one server, plus its `myid`. */
   readonly files: readonly DataFile[];
   /** The paths of snapshots and logs in other folders, which are not read. */
   readonly elsewhere: readonly string[];
   /** The paths of logs in dataDir and of snapshots in dataLogDir, if zoo.cfg sets both. */
   readonly misplaced: readonly string[];
-  /** Audit logs and server logs that lie with them. */
+  /** The audit logs and server logs that were found next to the data files. */
   readonly texts: readonly DataFile[];
   readonly gzip: StreamCodec;
-  /** Removes what was unpacked. */
+  /** Deletes any files that were extracted from an archive. */
   close(): Promise<void>;
 }
 
-/** Files by their paths within a new data directory. */
+/** The content of a new data directory, keyed by relative path. */
 export type NewFiles = ReadonlyMap<string, Chunks>;
 
-/** Long reading: how it is stopped, and who hears of it. */
+/** Cancellation and progress callbacks for a long read. */
 export interface ReadWatch {
   readonly signal: CancelSignal;
-  /** Nodes of a snapshot that were read so far. */
+  /** Called with the number of snapshot znodes read so far. */
   readonly onNodes?: (nodes: number) => void;
-  /** The part of the logs that is indexed, 0 to 1. */
+  /** Called with the fraction of the logs that has been indexed, from 0 to 1. */
   readonly onPart?: (part: number) => void;
 }
 
 export interface DataDisk {
-  /** Whether a path names a server's files, and so no export. */
+  /** Whether the path refers to a server's data files, as opposed to an export file. */
   recognises(path: string): Promise<boolean>;
-  /** @throws UsageError BadDataDirectory, FileFailed; CancelledError */
+  /**
+   * @throws UsageError BadDataDirectory or FileFailed if the path cannot be opened as a data directory.
+   * @throws CancelledError if the signal is cancelled.
+   */
   open(path: string, signal: CancelSignal): Promise<DataFiles>;
-  /** Into a folder that is new or empty, and not within `original`; whole or not at all. @throws UsageError FileExists, BadFileName, FileFailed */
+  /**
+   * Writes a new data directory, either completely or not at all. `folder` must be new or empty, and must not be inside
+   * `original`.
+   *
+   * @throws UsageError FileExists, BadFileName or FileFailed.
+   */
   write(folder: string, files: NewFiles, original: string): Promise<void>;
-  /** As `write`, for the one server of a local ensemble that has never run. */
+  /** Like `write`, but initializes the only server of a local ensemble that has never been started. */
   seed(ensembleDirectory: string, files: NewFiles): Promise<void>;
 }

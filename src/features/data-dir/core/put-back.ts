@@ -1,4 +1,7 @@
-/** What it takes to undo a session's deeds: each node as it was just before the session first touched it. */
+/**
+ * Collects what is needed to undo a session's changes: the state of each znode just before the session first changed
+ * it.
+ */
 
 import type { SessionDeeds } from '../../../app/contract/jobs.ts';
 import type { DataTree } from '../../../server/tree/data-tree.ts';
@@ -14,17 +17,21 @@ import { refusePartial, treeAt } from './moments.ts';
 import { PastTree } from './past-tree.ts';
 import type { ReadWatch } from './ports.ts';
 
-/** As many as a job can be given one by one. */
+/** The maximum number of individual znodes that can be passed to a job. */
 export const DEEDS_NODES_MAX = 100_000;
 
 export interface BeforeDeeds {
-  /** The nodes that were there, and their ancestors. */
+  /** The znodes that existed before the session changed them, and their ancestors. */
   readonly past: PastTree;
-  /** Those too that it created; no ephemerals. */
+  /** The paths that the session changed or created, excluding ephemeral znodes. */
   readonly touched: ReadonlySet<string>;
 }
 
-/** @throws UsageError NotInFile when it did nothing, NoSuchMoment, FileFailed; CancelledError */
+/**
+ * @throws UsageError NothingToPutBack if the session changed nothing, NoSuchMoment if the files lack the earlier state,
+ *   or FileFailed if a file cannot be read.
+ * @throws CancelledError if the signal is cancelled.
+ */
 export async function beforeDeeds(dir: DataDir, deeds: SessionDeeds, watch: ReadWatch): Promise<BeforeDeeds> {
   const query: LogQuery = {
     ...deeds,
@@ -56,7 +63,7 @@ export async function beforeDeeds(dir: DataDir, deeds: SessionDeeds, watch: Read
         (running.tree.stat(path)?.ephemeralOwner ?? 0n) !== 0n
       )
         continue;
-      // What it created itself stays away, and with it all below.
+      // Znodes that the session itself created are not copied, and neither are their descendants.
       for (const each of pathLineage(path))
         if (!touched.has(each) && (each === path || !past.tree.has(each))) copyNode(running.tree, past.tree, each);
       touched.add(path);
@@ -84,7 +91,10 @@ function copyNode(from: DataTree, to: DataTree, path: string): void {
   to.state.setAcl(path, acl, node.aversion);
 }
 
-/** Nodes as a job at `root` is given them; their ancestors are made where they are missing, and else left alone. */
+/**
+ * Converts paths to the selection for a job that is rooted at `root`. Their ancestors are created if they are missing,
+ * and are otherwise left unchanged.
+ */
 export function choicesOf(root: string, paths: ReadonlySet<string>, below: boolean): Choice[] {
   const all = new Set([...paths].flatMap((path) => pathLineage(path)));
   return [...all]

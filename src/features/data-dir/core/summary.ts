@@ -1,4 +1,4 @@
-/** All logs at a glance, from their indexes: what they cover, what was deleted, and how busy each stretch of time was. */
+/** Summarizes all logs from their indexes: the zxid ranges that they cover, large deletions, and activity over time. */
 
 import type { ChangeQuery, DeletionRun, LogSpan, LogSummary, SessionTally, TimeBar } from '../contract.ts';
 import { nodeName } from '../../../core/model/zpath.ts';
@@ -14,7 +14,12 @@ import type { ReadWatch } from './ports.ts';
 const BARS = 200;
 const TALLIED_TXNS_MAX = 100_000;
 
-/** What the logs cover up to a zxid, oldest first. @throws UsageError FileFailed; CancelledError */
+/**
+ * Returns the gap-free ranges that the logs cover up to a zxid, oldest first.
+ *
+ * @throws UsageError FileFailed if a log cannot be read.
+ * @throws CancelledError if the signal is cancelled.
+ */
 export async function spansOf(dir: DataDir, watch: ReadWatch, upTo = ZXID_MAX): Promise<LogSpan[]> {
   const spans: LogSpan[] = [];
   for await (const [{ firstZxid, lastZxid, firstMs, lastMs, count }] of dir.blocks(0n, upTo, false, watch)) {
@@ -30,7 +35,7 @@ export async function spansOf(dir: DataDir, watch: ReadWatch, upTo = ZXID_MAX): 
   return spans;
 }
 
-/** @throws as `spansOf` */
+/** Throws the same errors as `listContiguousLogSpans`. */
 export async function summariseLogs(dir: DataDir, watch: ReadWatch): Promise<LogSummary> {
   const spans = await spansOf(dir, watch);
   const runs = new DeletionRuns();
@@ -41,12 +46,16 @@ export async function summariseLogs(dir: DataDir, watch: ReadWatch): Promise<Log
     for (const { firstZxid, firstMs } of blocks)
       if (counterOf(firstZxid) === 1 && epochOf(firstZxid) > 1) electionsMs.push(firstMs);
   }
-  // A lock that was taken in one log and let go in the next is not known to be ephemeral, but by its name.
+  // If a lock znode was created in one log and deleted in the next, the index does not know that it was ephemeral.
+  // Recognize it by its name.
   const deletions = runs.largest().filter(({ nodes, path }) => nodes > 1 || readName(nodeName(path))?.row == null);
   return { spans, deletions, electionsMs };
 }
 
-/** The largest deletions among the changes that fit: read from the logs, so that none is missed for being small. */
+/**
+ * Returns the largest deletion runs that match a query. It reads the logs themselves, because the indexes omit small
+ * runs.
+ */
 export async function findDeletions(dir: DataDir, query: ChangeQuery, watch: ReadWatch): Promise<DeletionRun[]> {
   const runs = new DeletionRuns();
   for await (const { header, parts } of findChanges(dir, { ...query, kinds: ['delete'] }, watch)) {
@@ -57,7 +66,7 @@ export async function findDeletions(dir: DataDir, query: ChangeQuery, watch: Rea
   return runs.largest();
 }
 
-/** A session's changes in a few lines, so that one overwritten value is not lost among thousands of deletions. */
+/** Counts a session's changes by kind, so that a single overwritten value stands out among thousands of deletes. */
 export async function tallySession(dir: DataDir, session: bigint, watch: ReadWatch): Promise<SessionTally> {
   const kinds: SessionTally['kinds'] = [];
   let txns = 0;
@@ -76,7 +85,10 @@ export async function tallySession(dir: DataDir, session: bigint, watch: ReadWat
   return { kinds, more: false };
 }
 
-/** A range of time in equal bars. Only blocks that lie across the edge of one are read. */
+/**
+ * Counts the transactions of a time range in buckets of equal width. Only blocks that span a bucket boundary are read;
+ * the index covers the rest.
+ */
 export async function timeBars(dir: DataDir, sinceMs: number, untilMs: number, watch: ReadWatch): Promise<TimeBar[]> {
   const bars = Array.from({ length: BARS }, () => ({ count: 0, deleted: 0, closed: 0 }));
   const barAt = (atMs: number): number => Math.floor(((atMs - sinceMs) * BARS) / (untilMs + 1 - sinceMs));

@@ -1,17 +1,17 @@
-/** Logs that are read, although they contradict the other logs of their directory. */
+/** Describes transaction logs that are still read although they contradict the other logs in their directory. */
 
 import type { Confidence } from '../../../core/model/confidence.ts';
 
 export interface SuspectLog {
   readonly name: string;
-  /** The log that it contradicts. */
+  /** The name of the log that this log contradicts. */
   readonly other: string;
   readonly firstZxid: bigint;
   readonly lastZxid: bigint;
   readonly confidence: Confidence;
 }
 
-/** The first of these logs that has a transaction in a range of zxids, bounds included. */
+/** Returns the first log that has a transaction in the given zxid range. Both bounds are inclusive. */
 export const findSuspectLog = (
   logs: readonly SuspectLog[],
   firstZxid: bigint,
@@ -19,7 +19,7 @@ export const findSuspectLog = (
 ): SuspectLog | undefined =>
   firstZxid > lastZxid ? undefined : logs.find((log) => log.firstZxid <= lastZxid && log.lastZxid >= firstZxid);
 
-/** In English, for the window and the command line. */
+/** English messages about suspect logs, shared by the UI and the CLI. */
 export const SUSPECT_LOG_TEXTS = {
   reason:
     "{name} ({first} to {last}) may be from another server or ensemble: the root znode's cversion goes back between it and {other}. It is still read; to leave it out, open a copy of the folder without it",

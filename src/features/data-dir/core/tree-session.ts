@@ -1,6 +1,6 @@
 /**
- * A session to a tree that stands still, within this process: whatever reads an ensemble reads files the same way.
- * Who has the files may read every node, whatever its ACL says. Writes are answered with NotReadOnly.
+ * Provides an in-process ZooKeeper session to an immutable tree, so that code written for a live ensemble can also read
+ * data files. ACLs are not enforced, because the user already has the files. Writes fail with NotReadOnly.
  */
 
 import { concatBytes } from '../../../core/base/bytes.ts';
@@ -22,7 +22,7 @@ import { RequestHeader } from '../../../core/wire/records/headers.ts';
 import { kindOfOwner } from './life.ts';
 import type { PastTree } from './past-tree.ts';
 
-/** Nothing can get lost on the way. */
+/** The in-process connection cannot fail, so the session never needs to time out. */
 const SESSION_TIMEOUT_MS = 86_400_000;
 
 export interface TreeSessionParts {
@@ -31,7 +31,7 @@ export interface TreeSessionParts {
   readonly breathe: () => Promise<void>;
 }
 
-/** The subtree at a path, as jobs and searches read it. The tree must not move while they do. */
+/** Exposes the subtree at `path` as a source for jobs and searches. The tree must not change while they run. */
 export function treeSide(
   name: string,
   { tree, atMs }: PastTree,
@@ -111,7 +111,7 @@ function replyTo(tree: DataTree, request: Uint8Array): Uint8Array {
 
 const childrenOf = (tree: DataTree, path: string): object => ({ children: tree.children(path) });
 
-/** What each read of one node answers beside the Stat. */
+/** The fields that each single-znode read returns in addition to the Stat. */
 const NODE_READS: Readonly<Record<number, (tree: DataTree, path: string) => object>> = {
   [Op.exists]: () => ({}),
   [Op.getData]: (tree, path) => ({ data: tree.node(path)?.data }),
@@ -126,7 +126,7 @@ function readNode(tree: DataTree, type: number, path: string): object | null {
   return stat === undefined ? null : { type, stat, ...NODE_READS[type]?.(tree, path) };
 }
 
-/** @returns the reply's record, or the code of one that has none */
+/** @returns The response record, or an error code if the reply has no body. */
 function read(tree: DataTree, type: number, reader: JuteReader): object | number {
   if (type in NODE_READS) return readNode(tree, type, ustring.read(reader)) ?? ErrorCode.NoNode;
   switch (type) {

@@ -42,7 +42,7 @@ export interface DataDirParts {
   readonly tell: Tell;
 }
 
-/** Each throws UsageError UnknownConnection for what is no open data directory. */
+/** Every handler throws UsageError (UnknownConnection) if the id does not belong to an open data directory. */
 export function dataDirHandlers({
   ports,
   sources: { files },

@@ -34,7 +34,7 @@ export class DataDirProvider implements SourceProvider {
     this.#files = files;
   }
 
-  /** @throws UsageError BadDataDirectory on a host that reads none */
+  /** @throws UsageError BadDataDirectory if this host cannot read data directories. */
   get dataDisk(): DataDisk {
     if (this.#ports.dataDisk === undefined)
       throw new UsageError('BadDataDirectory', 'data directories cannot be read here');
@@ -53,7 +53,10 @@ export class DataDirProvider implements SourceProvider {
     return this.#dataDirAt(file) !== undefined;
   }
 
-  /** One that is open is read again in its place: its server may have gone on. */
+  /**
+   * Opens a data directory. If it is already open, it is reloaded under the same id, because its server may have
+   * written more.
+   */
   async open(file: string, watch: ReadWatch): Promise<ConnectionState> {
     const { clock, random, logger, sessionsFolder } = this.#ports;
     const dir = await DataDir.open(await this.dataDisk.open(file, watch.signal), watch.signal);
@@ -67,7 +70,7 @@ export class DataDirProvider implements SourceProvider {
     return this.showDataDir(formerId ?? newId(random), new OpenDataDir(dir, shown, sessions, clock.wallMs()));
   }
 
-  /** Tells every view at which moment a data directory stands. */
+  /** Registers a data directory at its selected point in time, and emits the new state to all renderers. */
   showDataDir(connectionId: string, dataDir: OpenDataDir): ConnectionState {
     this.#open.set(connectionId, dataDir);
     return this.#files.publish(connectionId, {

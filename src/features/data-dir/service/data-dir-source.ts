@@ -1,4 +1,4 @@
-/** A data directory as a source: the tree of the moment that is shown. */
+/** Presents a data directory as a read-only source that shows the tree at the selected point in time. */
 
 import type { ReadInfo } from '../../../app/contract/shapes.ts';
 import type { StillSource } from '../../../app/contract/sources.ts';
@@ -12,7 +12,7 @@ import { plainData } from '../../../app/service/util/plain-bytes.ts';
 import { namesVector, NO_RIGHTS } from '../../../app/service/sources/file-source.ts';
 import type { Source } from '../../../app/service/sources/source.ts';
 
-/** @param name what its nodes are said to be read from */
+/** @param name The name that is reported in place of a server for each read. */
 export function dataDirSource(name: string, open: OpenDataDir): Source {
   const readOf = ({ zxid, atMs }: PastTree): ReadInfo => ({ server: name, zxid, atMs });
   const withNode = <T>(
@@ -61,7 +61,7 @@ export function dataDirSource(name: string, open: OpenDataDir): Source {
   };
 }
 
-/** What views are told of it. */
+/** Describes an open data directory for the UI. */
 export function dataDirFacts({ dir, shown, openedMs }: OpenDataDir): StillSource {
   const { nodes, atMs, zxid, precision } = shown;
   return {

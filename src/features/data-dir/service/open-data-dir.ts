@@ -1,4 +1,7 @@
-/** A data directory that is open in the app, at one moment. Must hold: one move at a time; a tree that was lent never moves. */
+/**
+ * A data directory that is open in the app and shows its tree at one point in time. Only one seek runs at a time, and a
+ * tree that a job has borrowed is never modified.
+ */
 
 import type { MomentWish } from '../contract.ts';
 import type { SessionDeeds } from '../../../app/contract/jobs.ts';
@@ -11,7 +14,7 @@ import { beforeDeeds, type BeforeDeeds } from '../core/put-back.ts';
 import { createCancel, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import type { PastSessions } from './past-sessions.ts';
 
-/** A replay of more than this is slower than a snapshot, and could not be cancelled. */
+/** Replaying more transactions than this in place is slower than loading a snapshot, and cannot be cancelled. */
 const IN_PLACE_TXNS_MAX = 100_000n;
 
 export class OpenDataDir {
@@ -21,7 +24,10 @@ export class OpenDataDir {
   #shown: PastTree;
   #lent = false;
   #turn: Promise<unknown> = Promise.resolve();
-  /** A preview, its differences and its job read the same. */
+  /**
+   * The tree that was last loaded for a job. It is cached because the preview, its diffs and the job itself all read
+   * the same tree.
+   */
   #other: { readonly key: string; readonly found: BeforeDeeds } | null = null;
 
   constructor(dir: DataDir, shown: PastTree, sessions: PastSessions, openedMs: number) {
@@ -31,19 +37,24 @@ export class OpenDataDir {
     this.openedMs = openedMs;
   }
 
-  /** It may be on its way: nodes are read by `inTurn`. */
+  /** The current tree. A seek may be modifying it, so read znodes through `runExclusive`. */
   get shown(): PastTree {
     return this.#shown;
   }
 
-  /** Runs after the moves that were asked for before. */
+  /** Runs `work` on the current tree after all earlier seeks and reads have finished. */
   inTurn<T>(work: (shown: PastTree) => T | Promise<T>): Promise<T> {
     const result = this.#turn.then(() => work(this.#shown));
     this.#turn = result.catch(() => undefined);
     return result;
   }
 
-  /** @returns false where there is no further step @throws as treeAt; it stays where it was then */
+  /**
+   * Moves the tree to another point in time.
+   *
+   * @returns False if there is no next or previous change to step to.
+   * @throws UsageError (NoSuchMoment, FileFailed) or CancelledError. The position is then unchanged.
+   */
   move(wish: MomentWish, watch: ReadWatch): Promise<boolean> {
     return this.inTurn(async (shown) => {
       throwIfCancelled(watch.signal);
@@ -57,7 +68,11 @@ export class OpenDataDir {
     });
   }
 
-  /** A tree that stands still, for a job. @throws as treeAt, beforeDeeds */
+  /**
+   * Returns a tree for a job. Later seeks do not modify it.
+   *
+   * @throws The same errors as `loadTreeForJob`.
+   */
   lend(at: bigint | SessionDeeds, watch: ReadWatch): Promise<BeforeDeeds> {
     return this.inTurn(async (shown) => {
       if (at === shown.zxid) {
@@ -90,7 +105,11 @@ export class OpenDataDir {
   }
 }
 
-/** The tree that a job's side names. @throws as treeAt, beforeDeeds */
+/**
+ * Loads the tree at a zxid, or the tree as it was before the given changes of a session.
+ *
+ * @throws UsageError if that state cannot be reconstructed, or CancelledError.
+ */
 export async function treeFor(dir: DataDir, at: bigint | SessionDeeds, watch: ReadWatch): Promise<BeforeDeeds> {
   return typeof at === 'bigint'
     ? { past: await treeAt(dir, at, watch), touched: new Set() }

@@ -1,4 +1,7 @@
-/** Who a session of the logs was. Transactions carry no address: it comes from logs of text, from the app's memory, or from the session's own nodes. */
+/**
+ * Identifies the client behind a session in the transaction logs. Transactions contain no address, so it is taken from
+ * the server's text logs, from sessions that the app has seen, or from the session's own znodes.
+ */
 
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
 import type { ChangeKind, PastSession } from '../contract.ts';
@@ -15,16 +18,16 @@ type Identity = Pick<PastSession, 'address' | 'who' | 'toldBy'>;
 const SESSIONS_MAX = 500_000;
 const LINE_LENGTH_MAX = 4_096;
 /**
- * Lines that name both a session and its client. Only 3.4 logs every session at INFO. Later releases do so at DEBUG, and
- * otherwise only when a client adds credentials or disconnects without closing its session.
+ * Log lines that name both a session and its client. Only 3.4 logs every session at INFO. Later releases do so at
+ * DEBUG, and otherwise only when a client adds credentials or disconnects without closing its session.
  */
 const LINES = [
-  // AuditEvent.
+  // Written by Apache's AuditEvent.
   /\bsession=(?<id>0x[0-9a-f]+)\s+(?:user=(?<user>[^\t]{1,200}?)\s+)?ip=(?<address>\S+)/,
-  // ZooKeeperServer.finishSessionInit and processPacket.
+  // Written by ZooKeeperServer.finishSessionInit and processPacket.
   /Established session (?<id>0x[0-9a-f]+) with negotiated timeout \d+ for client \/?(?<address>\S+)/,
   /Session (?<id>0x[0-9a-f]+): auth success for scheme \S+ and address \/?(?<address>\S+)/,
-  // NIOServerCnxn.
+  // Written by NIOServerCnxn.
   /closed the socket: address = \/?(?<address>[^\s,]+), session = (?<id>0x[0-9a-f]+)/,
   /Closed socket connection for client \/?(?<address>\S+) which had sessionid (?<id>0x[0-9a-f]+)/,
 ];
@@ -39,7 +42,11 @@ export class PastSessions {
     this.#memory = memory;
   }
 
-  /** @throws UsageError FileFailed; CancelledError */
+  /**
+   * Returns the session's client and the times at which the session was opened and closed.
+   *
+   * @throws UsageError (FileFailed) or CancelledError.
+   */
   async describe(session: bigint, watch: ReadWatch): Promise<PastSession> {
     const timeOf = async (kind: ChangeKind): Promise<number | null> => {
       const found = await firstChange(
@@ -57,7 +64,11 @@ export class PastSessions {
     };
   }
 
-  /** @throws as `describe` */
+  /**
+   * Returns the session's client, from the first source that knows it.
+   *
+   * @throws UsageError (FileFailed) or CancelledError.
+   */
   async identify(session: bigint, watch: ReadWatch): Promise<Identity> {
     const logged = (await (this.#logged ??= readTexts(this.#dir.files.texts))).get(session);
     if (logged !== undefined) return logged;
@@ -79,7 +90,7 @@ async function readTexts(files: readonly DataFile[]): Promise<ReadonlyMap<bigint
     // A connection that never had a session is logged as 0x0.
     if (session === null || session === 0n || address === 'null') return;
     if (known.size >= SESSIONS_MAX || known.get(session)?.who) return;
-    // A part of a string keeps the whole chunk in memory.
+    // Copy the text, because a substring would keep the whole chunk in memory.
     const copy = (text: string): string => decodeUtf8(encodeUtf8(text));
     known.set(session, {
       address: copy(address),
@@ -103,7 +114,7 @@ async function readTexts(files: readonly DataFile[]): Promise<ReadonlyMap<bigint
       }
       take(rest);
     } catch (error) {
-      // One that may not be read tells nothing; the transactions do not depend on it.
+      // Skip an unreadable text log. The transactions can be shown without it.
       if (!(error instanceof UsageError)) throw error;
     }
   }

@@ -1,4 +1,7 @@
-/** Putting back as an ordinary job: which nodes, from which tree, and what becomes of those that are there. */
+/**
+ * Plans a restore from a data directory as an ordinary transfer job: which znodes to copy, from which point in time,
+ * and how to treat existing ones.
+ */
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { isThere } from '../../../core/client/presence.ts';
@@ -14,7 +17,10 @@ import { choicesOf, DEEDS_NODES_MAX } from '../core/put-back.ts';
 import { relativePath } from '../../../core/transfer/order.ts';
 import type { OpenDataDir } from './open-data-dir.ts';
 
-/** @throws UsageError NoSuchMoment, NothingToPutBack, TooManyNodes, BadPath for what lies outside the target's chroot */
+/**
+ * @throws UsageError (NoSuchMoment, NothingToPutBack, TooManyNodes, or BadPath if the znodes are outside the target's
+ *   chroot).
+ */
 export async function planPutBack(
   open: OpenDataDir,
   wish: PutBackWish,
@@ -34,7 +40,8 @@ export async function planPutBack(
       'BadPath',
       `${top} does not lie within ${chroot}, the chroot of that connection: use one without a chroot`,
     );
-  // As deep as can be: a job needs the parent of its root, and any ancestor may be gone.
+  // Choose the deepest possible root. A job needs the parent of its root to exist, and any ancestor may have been
+  // deleted.
   let root = chroot;
   for (const path of pathLineage(top).filter((each) => each.length > chroot.length && past.tree.has(each))) {
     root = path;
@@ -52,7 +59,8 @@ export async function planPutBack(
   if (wish.what === 'node')
     return { ...work, policy: 'overwrite', removeExtra: false, only: choicesOf(root, paths, wish.below) };
   const only = choicesOf(root, paths, false);
-  // That tree has nothing but what was deleted and its ancestors. What was made again since is newer, and stays.
+  // This tree contains only the deleted znodes and their ancestors. A znode that has been recreated since is newer, so
+  // it is skipped.
   if (wish.deeds.onlyDeletions)
     return {
       ...work,

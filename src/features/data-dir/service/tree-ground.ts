@@ -1,4 +1,4 @@
-/** The tree of a data directory as what a search goes over: read in place, without a session. */
+/** Lets a search scan the in-memory tree of a data directory directly, without a session. */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
@@ -12,7 +12,7 @@ import type { Ground } from '../../../app/service/scan/ground.ts';
 
 const BATCH_NODES = 512;
 
-/** The tree must not move meanwhile. */
+/** The tree must not be modified while the scan is running. */
 export function treeGround({ tree }: PastTree, { breathe }: TransferTools): Ground {
   return {
     endpoint: null,

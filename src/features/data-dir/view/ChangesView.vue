@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The logs of a data directory, searched by path, time, session and kind; the newest first. */
+/**
+ * Searches the transaction logs of a data directory by path, time, session and operation type. The newest changes come
+ * first.
+ */
 import { computed, reactive, ref, shallowRef, watch } from 'vue';
 import type { ChangeQuery, LoggedChange, PutBackWish } from '../contract.ts';
 import { readVisible, visible } from '../../../core/model/visible-text.ts';
@@ -44,7 +47,7 @@ const found = useAsked('dataDir.changes', () => ({
 }));
 const rows = computed(() => found.value?.changes ?? []);
 const chosen = computed(() => rows.value.find(({ zxid }) => String(zxid) === selected.value));
-/** The node of the chosen change, where it has just one. */
+/** The path that the selected transaction changed, or null unless it has exactly one operation. */
 const changed = computed(() => (chosen.value?.partsTotal === 1 ? (chosen.value.parts[0]?.path ?? null) : null));
 const sides = useAsked('dataDir.difference', () =>
   chosen.value === undefined || changed.value === null

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The overview of a data directory: what it covers, what was deleted and by whom, and whether a server starts on it. */
+/**
+ * The overview of a data directory. It shows the time range of the logs, the deletions with their sessions, and whether
+ * a server can start from these files.
+ */
 import { computed, ref, watch } from 'vue';
 import type { DeletionRun, PutBackWish } from '../contract.ts';
 import type { StillSource } from '../../../app/contract/sources.ts';
@@ -34,7 +37,7 @@ const toasts = useToastsStore();
 const trees = useTreeStore();
 const desk = dataDirs.of(connectionId);
 
-/** More is checked only when somebody asks. */
+/** Larger directories are checked only when the user requests it. */
 const CHECKED_BYTES_MAX = 1e9;
 const DELETIONS_SHOWN = 6;
 
@@ -45,10 +48,13 @@ const deletions = computed(() => desk.summary.value?.deletions ?? []);
 const showsAll = ref<boolean>(false);
 const selected = ref<string | null>(null);
 const chosen = computed(() => deletions.value.find(({ firstZxid }) => String(firstZxid) === selected.value));
-/** Of the session that made the chosen deletion. */
+/** The total number of changes by the session that made the selected deletion. */
 const sessionChanges = ref<number>(0);
 watch(selected, () => (sessionChanges.value = 0));
-/** Undoing a whole session overwrites and removes nodes, so it is not suggested while a log may be foreign. */
+/**
+ * Undoing a whole session overwrites and deletes znodes, so it is not offered if a log may come from another server or
+ * ensemble.
+ */
 const didMore = ({ session, nodes }: DeletionRun): boolean =>
   source.dataDir?.suspectLogs.length === 0 && session !== 0n && sessionChanges.value > nodes;
 const offersOf = (run: DeletionRun): { label: string; wish: PutBackWish }[] => [
@@ -60,7 +66,7 @@ const verdict = computed(() => {
   if (health.value.confidence === 'unknown') return 'unknown';
   return health.value.starts ? 'starts' : 'fails';
 });
-/** Only a confirmed failure becomes the page's title, which has no room for a label. */
+/** Only a confirmed failure becomes the page title, because the title has no room for a confidence badge. */
 const isFailureInTitle = computed(() => verdict.value === 'fails' && health.value?.confidence === 'confirmed');
 const title = computed(() => {
   if (isFailureInTitle.value) return t('dataDir.health.fails');

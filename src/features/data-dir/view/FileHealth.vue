@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What is wrong with a server's files, the way out, and each file. */
+/** Shows the problems in a server's data files, how to recover from them, and the list of files. */
 import { computed, ref, shallowRef } from 'vue';
 import type { Inspection } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The life of a node: every change with who made it, the difference of the chosen one, and the ways to put it back. */
+/**
+ * Shows the history of a znode: each change with its session, the diff of the selected change, and the restore options.
+ */
 import { computed, ref, watch } from 'vue';
 import type { LifeEvent, PutBackWish } from '../contract.ts';
 import { formatId } from '../../../core/model/zxid.ts';
@@ -35,7 +37,10 @@ const sides = useAsked('dataDir.difference', () =>
   chosen.value === undefined ? null : { connectionId, path, zxid: chosen.value.zxid },
 );
 const isEnd = ({ kind }: LifeEvent): boolean => kind === 'delete' || kind === 'closeSession';
-/** When the node was as the chosen change left it, or last was. */
+/**
+ * The zxid at which the znode had the state after the selected change. For a deletion, it is the last zxid at which the
+ * znode existed.
+ */
 const chosenZxid = computed(() =>
   chosen.value === undefined ? shownZxid.value : chosen.value.zxid - BigInt(isEnd(chosen.value)),
 );

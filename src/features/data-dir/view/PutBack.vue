@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Into which ensemble, and what: each button opens the preview of a job. */
+/** Lets the user select the target ensemble and what to restore. Each button opens the preview of a restore job. */
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { PutBackWish } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
@@ -28,7 +28,9 @@ const profiles = useProfilesStore();
 const commands = useCommandsStore();
 const connections = useConnectionsStore();
 
-/** The log that an offer would restore from, if it may be from another server or ensemble. */
+/**
+ * A log that one of the restore options would use and that may come from another server or ensemble, if there is one.
+ */
 const suspect = computed(() => {
   const logs = connections.byId.get(connectionId)?.source?.dataDir?.suspectLogs ?? [];
   return offers

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Who a session of the logs was: in a few words, or with all that is known. */
+/** Identifies the client of a session in the transaction logs, either as a short label or with all known details. */
 import { computed, watch } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
 import { formatId } from '../../../core/model/zxid.ts';
@@ -13,7 +13,9 @@ const {
   session,
   whole = false,
 } = defineProps<{ connectionId: string; session: bigint; whole?: boolean }>();
-/** How many changes the session made; Infinity where there were too many to count. */
+/**
+ * The `counted` event carries the number of changes that the session made, or Infinity if there were too many to count.
+ */
 const emit = defineEmits<{ counted: [changes: number] }>();
 const { t } = useText();
 const { dateTime, number } = useFormat();

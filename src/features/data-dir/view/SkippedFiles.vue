@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The files of a data directory that were not read, each with the reason. */
+/** Lists the files of a data directory that were skipped, each with the reason. */
 import { computed, ref } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The logs of a data directory that may be from another server or ensemble. */
+/** Lists the transaction logs in a data directory that may come from another server or ensemble. */
 import { computed } from 'vue';
 import type { StillSource } from '../../../app/contract/sources.ts';
 import { visible } from '../../../core/model/visible-text.ts';

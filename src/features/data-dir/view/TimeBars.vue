@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Changes over time, deletions below the line, and the handle of the moment that is shown. */
+/**
+ * A histogram of transactions over time, with deletions drawn below the axis. A slider handle selects the point in time
+ * to show.
+ */
 import { ZoomIn, ZoomOut } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { LogSummary, TimeBar } from '../contract.ts';
@@ -32,7 +35,7 @@ const most = computed(() => ({
   count: Math.max(1, ...bars.value.map((bar) => bar.count)),
   deleted: Math.max(1, ...bars.value.map((bar) => bar.deleted)),
 }));
-/** By the root, so that one storm does not flatten the rest. */
+/** Uses a square-root scale, so that one large burst does not make the other bars invisible. */
 const height = (bar: TimeBar, of: 'count' | 'deleted'): string =>
   bar[of] === 0 ? '0' : `max(2px, ${Math.sqrt(bar[of] / most.value[of]) * (of === 'count' ? 30 : 14)}px)`;
 const marks = computed(() => timeMarks(summary, bars.value, range.value));

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Over the tree of a data directory: the moment that it shows, and every way to another. */
+/**
+ * The toolbar above the tree of a data directory. It shows the current point in time and the controls to move to
+ * another one.
+ */
 import { ChevronLast, ChevronLeft, ChevronRight } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import type { StillSource } from '../../../app/contract/sources.ts';
@@ -49,7 +52,7 @@ async function step(back: boolean): Promise<void> {
       to: 'time',
       atMs: Math.max(atMs.value + (back ? -MINUTE_MS : MINUTE_MS), desk.summary.value?.spans[0]?.firstMs ?? 0),
     });
-  // Also where nothing happened in that minute.
+  // Step by one transaction. This is also the fallback when there was no transaction in that minute.
   if (source.zxid === zxid) await dataDirs.move(connectionId, { to: 'step', back });
 }
 

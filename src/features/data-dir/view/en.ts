@@ -1,4 +1,4 @@
-/** Opened data directories: the line of time, changes, the life of a node, putting back, the health of the files. */
+/** Messages for an opened data directory: the timeline, transaction search, node history, restore and file checks. */
 
 import {
   FILE_PROBLEMS,

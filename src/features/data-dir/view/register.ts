@@ -28,7 +28,7 @@ nodeTabs.add({
 treeDecorators.add(useSinceThenDecorations);
 
 fileOpenedListeners.add(({ connectionId, source }, from) => {
-  // What is found in the files goes back to where somebody came from, unless they choose otherwise.
+  // By default, znodes from a data directory are restored to the connection that the user was viewing before.
   if (source?.dataDir && !from.source) useDataDirStore().of(connectionId).targetProfileId ??= from.profileId;
 });
 

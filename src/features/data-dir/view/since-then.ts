@@ -1,4 +1,7 @@
-/** What became of the nodes of a past tree in the live ensemble. Only rows on screen are asked about, each once for a moment. */
+/**
+ * Determines whether the znodes of a past tree have since been changed or deleted in the live ensemble. Only visible
+ * rows are queried, once for each point in time.
+ */
 
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
@@ -15,7 +18,10 @@ type SinceThen = 'gone' | 'changed' | null;
 const GATHER_MS = 150;
 const AT_ONCE_MAX = 100;
 
-/** Ends with its scope. @returns reactive; null also while it is not known */
+/**
+ * Returns a reactive lookup that works until the current effect scope ends. The lookup returns null if the znode is
+ * unchanged or its status is not known yet.
+ */
 function useSinceThen(connectionId: string): (path: string) => SinceThen {
   const connections = useConnectionsStore();
   const dataDirs = useDataDirStore();
@@ -37,7 +43,7 @@ function useSinceThen(connectionId: string): (path: string) => SinceThen {
     const paths = [...wanted].slice(-AT_ONCE_MAX);
     const before = known.value;
     wanted.clear();
-    // A mark that is missing misleads nobody, and the connection's own tab says what fails.
+    // Errors are ignored. A missing marker is not misleading, and the connection's own tab reports the failure.
     const [then, now] = await Promise.all(
       [connectionId, liveId].map((id) =>
         backend()
@@ -67,7 +73,7 @@ function useSinceThen(connectionId: string): (path: string) => SinceThen {
       wanted.add(path);
       timer ??= setTimeout(() => void ask(liveId), GATHER_MS);
     }
-    // Of a subtree that is gone, its top says so.
+    // In a deleted subtree, only the root is marked.
     return known.value.get(parentPath(path) ?? '') === 'gone' ? null : (known.value.get(path) ?? null);
   };
 }

@@ -1,4 +1,7 @@
-/** Data directories that are open: what their logs cover, the moment that each shows, and where things are put back. */
+/**
+ * Holds the state of each open data directory: the range of its logs, the current point in time, and the restore
+ * target.
+ */
 
 import { defineStore } from 'pinia';
 import { computed, effectScope, onScopeDispose, shallowReactive, watch, type EffectScope } from 'vue';
@@ -22,13 +25,16 @@ export { CHANGE_KINDS } from '../contract.ts';
 type Question = Extract<CommandName, `dataDir.${string}`>;
 
 export interface Asked<T> {
-  /** The last answer; it stays while the next is awaited. */
+  /** The latest result. It is retained while the next request is in flight. */
   readonly value: T | null;
   readonly failure: Failure | null;
   readonly busy: boolean;
 }
 
-/** An answer that follows its question, and the files when they are read again. Null asks nothing, and cancels. Ends with its scope. */
+/**
+ * Runs a query, and runs it again whenever its parameters change or the directory is reopened. If the parameters are
+ * null, the query is cancelled. It stops when the current effect scope ends.
+ */
 export function useAsked<N extends Question>(name: N, paramsOf: () => Params<N> | null): Asked<Result<N>> {
   const connections = useConnectionsStore();
   const asked = shallowReactive({ value: null as Result<N> | null, failure: null as Failure | null, busy: false });
@@ -57,19 +63,22 @@ export function useAsked<N extends Question>(name: N, paramsOf: () => Params<N> 
 
 export interface DataDirDesk {
   readonly summary: Asked<LogSummary>;
-  /** Of the logs that are gone through, 0 to 1. */
+  /** The fraction of the logs that has been scanned, from 0 to 1. */
   part: number;
-  /** Stops the move that is under way. */
+  /** Aborts the running seek to another point in time. It is null if no seek is running. */
   moving: AbortController | null;
-  /** The saved connection that somebody chose to put things back into. */
+  /** The saved connection that the user selected as the restore target. */
   targetProfileId: string | null;
-  /** What the view of changes is asked to show. */
+  /** The query that the Changes view should run. */
   sought: ChangeQuery;
-  /** Who a session was; undefined until that is known. */
+  /** Returns the details of a session, or undefined until they are loaded. */
   readonly session: (session: bigint) => PastSession | undefined;
 }
 
-/** Each session is asked about once, and one at a time: a table may name hundreds. */
+/**
+ * Caches session details. Each session is queried once, and the queries run one at a time because a table can list
+ * hundreds of sessions.
+ */
 function sessionBook(connectionId: string): DataDirDesk['session'] {
   const known = shallowReactive(new Map<bigint, PastSession>());
   const asked = new Set<bigint>();
@@ -82,7 +91,7 @@ function sessionBook(connectionId: string): DataDirDesk['session'] {
     },
   );
   return (session) => {
-    // Where it fails the id stands alone.
+    // If the query fails, the UI shows only the session ID.
     if (!asked.has(session))
       turn = turn
         .then(async () => known.set(session, await backend().call('dataDir.session', { connectionId, session })))
@@ -92,7 +101,10 @@ function sessionBook(connectionId: string): DataDirDesk['session'] {
   };
 }
 
-/** No view may go on showing another moment: what is cheap is read again, and what went through all nodes is dropped. */
+/**
+ * Updates all views after a seek, so that none shows another point in time. Cheap data is reloaded, and the results of
+ * full-tree scans are discarded.
+ */
 function followMoment(connectionId: string): void {
   void useTreeStore().of(connectionId).refreshAll();
   for (const listener of sourceMovedListeners.items) listener(connectionId);
@@ -122,11 +134,19 @@ function createDesk(connectionId: string): DataDirDesk {
   return desk;
 }
 
-/** Starts a local server on the moment that is shown, and goes there. @throws ApiError */
+/**
+ * Starts a local server with the tree at the current point in time, and opens a connection to it.
+ *
+ * @throws ApiError
+ */
 const startLocal = async (connectionId: string): Promise<void> =>
   useWorkbenchStore().openProfile((await backend().call('dataDir.startLocal', { connectionId })).profileId);
 
-/** @throws ApiError */
+/**
+ * Writes a repaired copy of the data directory to `folder`.
+ *
+ * @throws ApiError
+ */
 const repair = (connectionId: string, folder: string): Promise<null> =>
   backend().call('dataDir.repair', { connectionId, folder });
 
@@ -149,7 +169,7 @@ export const useDataDirStore = defineStore('dataDir', () => {
     return desk;
   }
 
-  /** Takes the place of a move that is under way; says where it cannot go. */
+  /** Moves to another point in time, and cancels any seek that is still running. A failure is shown as a toast. */
   async function move(connectionId: string, wish: MomentWish): Promise<void> {
     const desk = of(connectionId);
     const abort = new AbortController();
@@ -166,7 +186,10 @@ export const useDataDirStore = defineStore('dataDir', () => {
     if (desk.moving === abort) desk.moving = null;
   }
 
-  /** The one that was chosen, else the only ensemble that is open, or saved. */
+  /**
+   * Returns the restore target that the user selected. The default is the only open ensemble, or the only saved
+   * connection if none is open.
+   */
   function targetProfileId(connectionId: string): string | null {
     const open = connections.list.filter(({ source }) => source === undefined).map(({ profileId }) => profileId);
     const ids = open.length > 0 ? open : useProfilesStore().profiles.map(({ id }) => id);
@@ -176,7 +199,11 @@ export const useDataDirStore = defineStore('dataDir', () => {
   const target = (connectionId: string): ConnectionState | undefined =>
     connections.list.find(({ profileId }) => profileId === targetProfileId(connectionId));
 
-  /** Opens the preview; nothing is written yet. @throws ApiError */
+  /**
+   * Opens the preview of a restore job. Nothing is written yet.
+   *
+   * @throws ApiError
+   */
   async function putBack(connectionId: string, wish: PutBackWish, signal: AbortSignal): Promise<void> {
     const targetId =
       target(connectionId)?.connectionId ?? (await connections.open(targetProfileId(connectionId) ?? '')).connectionId;

@@ -1,4 +1,4 @@
-/** What is written on the line of time. Places are parts of its width, 0 to 1. */
+/** Computes the ticks and markers of the transaction histogram. Positions are fractions of its width, from 0 to 1. */
 
 import type { LogSummary, TimeBar } from '../contract.ts';
 
@@ -15,16 +15,20 @@ export interface TimeMark {
 
 const TICKS_MAX = 7;
 const STEPS_S = [1, 2, 5, 15, 30, 60, 120, 300, 900, 1_800, 3_600, 10_800, 21_600, 43_200, 86_400];
-/** Between two words, so that neither covers the other. */
+/** The minimum distance between two markers, so that their labels do not overlap. */
 const APART = 0.16;
-/** A bar is marked when it has so many times the mean. */
+/** A bar is marked as a peak when its count is at least this many times the mean. */
 const OUTSTANDING = 5;
 
-/** Below 0 and above 1 for what lies outside. */
+/** Returns the position of a time within a range. The result is below 0 or above 1 for a time outside the range. */
 export const placeOfTime = (atMs: number, { sinceMs, untilMs }: TimeRange): number =>
   (atMs - sinceMs) / (untilMs - sinceMs);
 
-/** Round local times. @param zoneMs how far local time is ahead */
+/**
+ * Returns tick positions at round local times.
+ *
+ * @param zoneMs The offset of local time from UTC.
+ */
 export function timeTicks({ sinceMs, untilMs }: TimeRange, zoneMs: number): number[] {
   const leastS = (untilMs - sinceMs) / 1_000 / TICKS_MAX;
   const stepMs = 1_000 * (STEPS_S.find((step) => step >= leastS) ?? Math.ceil(leastS / 86_400) * 86_400);
@@ -34,7 +38,10 @@ export function timeTicks({ sinceMs, untilMs }: TimeRange, zoneMs: number): numb
   );
 }
 
-/** Deletions stand below the line, all others above; where they crowd, the weightier stays. */
+/**
+ * Returns the markers to draw. Deletions go below the axis, and all others above it. Of two markers that are too close,
+ * the more important one is used.
+ */
 export function timeMarks(
   { deletions, electionsMs }: LogSummary,
   bars: readonly TimeBar[],

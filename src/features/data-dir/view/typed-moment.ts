@@ -1,10 +1,10 @@
-/** A zxid or a time, as somebody typed it into a field. */
+/** Parses a zxid or a time that the user entered. */
 
 import type { MomentWish } from '../contract.ts';
 import { readTime } from '../../../core/filter/read-time.ts';
 import { parseId } from '../../../core/model/zxid.ts';
 
-/** @returns null for what is neither */
+/** Returns null if the text is neither a hexadecimal zxid nor a time. */
 export function typedMoment(text: string): Extract<MomentWish, { to: 'zxid' | 'time' }> | null {
   const zxid = /^\s*0x/i.test(text) ? parseId(text.trim().toLowerCase()) : null;
   if (zxid !== null) return { to: 'zxid', zxid };

@@ -4,7 +4,10 @@ import { isLeaderless, type EnsembleStatus } from '../../../app/core/cluster/ens
 import type { Alarm } from '../contract.ts';
 import { AVAILABILITY_RULES } from './rules/rules.ts';
 
-/** Whether the status already contradicts an availability alarm, which ends only after a delay. */
+/**
+ * Returns whether the current status shows that an availability alert's problem is over. The alert itself resolves only
+ * after a delay.
+ */
 export function hasRecovered({ rule, code, servers }: Alarm, { health, states }: EnsembleStatus): boolean {
   const anyUp = [...states.values()].includes('up');
   if (rule === 'unreachable') return anyUp;
@@ -21,6 +24,9 @@ export function isCritical({ tone, rule }: Alarm): boolean {
   return tone === 'wrong' && rule !== 'down';
 }
 
-/** The verdict already says what the availability alarms say. Two leaders are not part of it. */
+/**
+ * Availability alerts are not counted, because the verdict already covers them. The exception is the alert about two
+ * leaders.
+ */
 export const isInVerdict = ({ rule, code }: Alarm): boolean =>
   code !== 'twoLeaders' && AVAILABILITY_RULES.includes(rule);

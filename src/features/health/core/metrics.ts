@@ -1,14 +1,14 @@
-/** What is measured of each server, and one reading of all of them. */
+/** Defines the metrics that are collected from each server, and the sample that holds their values. */
 
 import type { Unit } from './units.ts';
 
 export interface Metric {
   readonly unit: Unit;
-  /** How several readings become one: signs of trouble keep their peak. */
+  /** How samples are aggregated when downsampling. Metrics that indicate trouble keep their maximum. */
   readonly thin: 'max' | 'mean' | 'sum';
-  /** The one figure that stands for the ensemble. */
+  /** How the servers' values are combined into one value for the ensemble. */
   readonly overall: 'leader' | 'total' | 'max';
-  /** A server that had nothing to do has no figure, which is no gap. */
+  /** Set if an idle server has no value for this metric, so that a missing value is not a sampling gap. */
   readonly sparse?: true;
 }
 
@@ -36,29 +36,39 @@ const TABLE = {
 
 export type MetricName = keyof typeof TABLE;
 export const METRICS: Readonly<Record<MetricName, Metric>> = TABLE;
-/** In the order in which they are stored: a new one goes last. */
+/** The metric names in storage order. Add new metrics at the end. */
 export const METRIC_NAMES = Object.keys(TABLE) as readonly MetricName[];
 
-/** One reading of all servers, or several made into one. */
+/** The metrics of all servers at one time, or an aggregate of several such samples. */
 export interface Sample {
   readonly atMs: number;
-  /** There is no gap in the readings before it. */
+  /** Whether this sample follows the previous one without a gap. */
   readonly joined: boolean;
-  /** Null: there is none. Empty: it is not known. A server alone is its own. */
+  /**
+   * The leader's address. Null if there is no leader, and empty if it is unknown. A standalone server counts as the
+   * leader.
+   */
   readonly leader: string | null;
   readonly epoch: number | null;
   readonly servers: readonly string[];
-  /** For each server its metrics; NaN for what was not told. */
+  /**
+   * The metric values of each server in turn, in the order of HEALTH_METRIC_NAMES. NaN marks a value that was not
+   * reported.
+   */
   readonly values: readonly number[];
 }
 
-/** One figure of a sample; NaN where there is none. */
+/** Returns one server's value for a metric, or NaN if it is missing. */
 export function valueOf({ servers, values }: Sample, server: string, metric: MetricName): number {
   const index = servers.indexOf(server);
   return index < 0 ? NaN : (values[index * METRIC_NAMES.length + METRIC_NAMES.indexOf(metric)] ?? NaN);
 }
 
-/** The figure that stands for the ensemble; NaN where no server has one. @param leader its index among the values */
+/**
+ * Combines the servers' values into one value for the ensemble. Returns NaN if no server has a value.
+ *
+ * @param leader The leader's index in `values`.
+ */
 export function overallOf(metric: MetricName, values: readonly number[], leader: number): number {
   const known = values.filter((value) => !Number.isNaN(value));
   if (known.length === 0) return NaN;
@@ -67,5 +77,5 @@ export function overallOf(metric: MetricName, values: readonly number[], leader:
   return Number.isNaN(leaders) ? Math.max(...known) : leaders;
 }
 
-/** To three decimals, which is more than any server measures. */
+/** Rounds to three decimals, which is more precise than any server's measurements. */
 export const rounded = (value: number): number => Math.round(value * 1000) / 1000;

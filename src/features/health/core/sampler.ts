@@ -1,6 +1,6 @@
 /**
- * Turns rounds of answers into samples and events. Servers count since their start, so rates and means come from the
- * difference of two readings. Must hold: a counter that began anew, and a gap in the readings, give no figure.
+ * Turns poll results into samples and events. Server counters are cumulative, so rates and means are computed from the
+ * difference between two polls. No value is produced across a counter reset or a sampling gap.
  */
 
 import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.ts';
@@ -11,20 +11,23 @@ import { METRIC_NAMES, rounded, type MetricName, type Sample } from './metrics.t
 import { SECOND } from './units.ts';
 import { ERRORS, LATENCIES, SIZES } from '../../../app/core/cluster/figures.ts';
 
-/** Readings that are further apart have a gap between them: the slowest pace is one a minute. */
+/**
+ * Two polls that are further apart than this have a gap between them. The slowest regular polling interval is one
+ * minute.
+ */
 export const GAP_MS = 150 * SECOND;
 
-/** NaN where the server did not tell it. */
+/** Returns a metric by its `mntr` name, or NaN if the server did not report it. */
 export const figureOf = (status: ServerStatus | undefined, name: string): number => status?.figures?.[name] ?? NaN;
 
 export type Values = Partial<Record<MetricName, number>>;
 
-/** One round with what was found out beside it. */
+/** The result of one poll, together with the values that were measured separately. */
 export interface Reading extends Pick<EnsembleStatus, 'health' | 'states'> {
   readonly status: ClusterStatus;
-  /** The servers' jute.maxbuffer. */
+  /** The servers' jute.maxbuffer, in bytes. */
   readonly packetBytesMax: number;
-  /** By server: memory, disk, probe. */
+  /** The memory, disk and write probe values, keyed by server. */
   readonly beside: ReadonlyMap<string, Values>;
 }
 
@@ -42,7 +45,8 @@ function meanOf(names: readonly string[], read: (name: string) => number): numbe
 function valuesOf(now: ServerStatus, before: ServerStatus | undefined, packetBytesMax: number): Values {
   const figure = (name: string): number => figureOf(now, name);
   const risen = (name: string): number => rise(figure(name), figureOf(before, name));
-  // The largest stands until the server ends, and the last while it is idle: each is news only when it has changed.
+  // The maximum size persists until a server restarts, and the last size persists while it is idle. A size therefore
+  // counts only if it has changed.
   const packets = SIZES.flatMap((name) => [`max_${name}`, `last_${name}`])
     .filter((name) => before !== undefined && figure(name) !== figureOf(before, name))
     .map(figure);
@@ -66,7 +70,9 @@ function valuesOf(now: ServerStatus, before: ServerStatus | undefined, packetByt
   };
 }
 
-/** What a server has counted since its start, for those who have not read it for long. */
+/**
+ * Computes metrics over a server's whole uptime, for callers that have not polled it long enough to use differences.
+ */
 export function lifetimeValues(status: ServerStatus, packetBytesMax: number): Values {
   return {
     latency: status.latencyMs?.avg ?? NaN,
@@ -75,10 +81,10 @@ export function lifetimeValues(status: ServerStatus, packetBytesMax: number): Va
   };
 }
 
-/** Remembers of one ensemble what the next reading is compared with. */
+/** Produces the samples of one ensemble, and keeps the previous poll for comparison. */
 export class Sampler {
   #before: ClusterStatus | null = null;
-  /** Each server as it was when it served last. */
+  /** The status of each server when it was last serving. */
   #served = new Map<string, ServerStatus | undefined>();
   #states: Reading['states'] = new Map();
   #epoch: number | null = null;
@@ -86,7 +92,7 @@ export class Sampler {
   #lacksMajority = false;
   #leaderlessSinceMs: number | null = null;
 
-  /** The sample of a reading, and what has happened since the one before. */
+  /** Returns the sample for a poll, and the events that have occurred since the previous poll. */
   take({ status, health, states, packetBytesMax, beside }: Reading): {
     readonly sample: Sample;
     readonly events: HealthEvent[];
@@ -139,7 +145,10 @@ export class Sampler {
     };
   }
 
-  /** A new leader knows how long there was none; else the readings tell it, as exactly as they are frequent. */
+  /**
+   * Detects an election. The time without a leader comes from the new leader's metrics if possible. Otherwise it is
+   * estimated from the polls, and is only as precise as their interval.
+   */
   #election(
     atMs: number,
     witness: ServerStatus | undefined,
@@ -150,7 +159,7 @@ export class Sampler {
     if (leaderless || witness?.epoch == null || witness.role === 'standalone') return null;
     const epoch = this.#epoch;
     const sinceMs = this.#leaderlessSinceMs;
-    // A follower shows the epoch before until the first change of the new one.
+    // A follower reports the previous epoch until the first transaction of the new epoch.
     this.#epoch = witness.role === 'leader' ? witness.epoch : Math.max(epoch ?? 0, witness.epoch);
     this.#leaderlessSinceMs = null;
     if (epoch === null || witness.epoch <= epoch) return null;
@@ -158,7 +167,7 @@ export class Sampler {
       figureOf(witness, 'sum_leader_unavailable_time'),
       figureOf(this.#served.get(witness.server), 'sum_leader_unavailable_time'),
     );
-    // One that has just started has seen only the end of it.
+    // A leader that has just started has seen only the end of the leaderless period, so its value can be too low.
     const atLeastMs = sinceMs === null ? 0 : (this.#before?.atMs ?? atMs) - sinceMs;
     const leaderlessMs = toldMs > atLeastMs ? toldMs : sinceMs !== null && atLeastMs > 0 ? atMs - sinceMs : null;
     return { kind: 'election', atMs, server: witness.role === 'leader' ? witness.server : '', leaderlessMs };
@@ -173,7 +182,7 @@ export class Sampler {
     return previous === null || previous === server ? null : { kind: 'election', atMs, server, leaderlessMs: null };
   }
 
-  /** Once, until there is a leader again. */
+  /** Reports the loss of the majority once, and not again until a leader has been elected. */
   #majority(atMs: number, health: EnsembleHealth): HealthEvent[] {
     const before = this.#lacksMajority;
     this.#lacksMajority = health.verdict === 'stopped' || (before && isLeaderless(health));
@@ -188,7 +197,8 @@ export class Sampler {
     if (before === undefined) return [];
     const gone = isGone(states.get(server));
     if (isGone(this.#states.get(server)) !== gone) return [{ kind: gone ? 'down' : 'back', atMs, server }];
-    // Apache's server counts its uptime anew with each role, so after an election that says nothing.
+    // Apache's server resets its uptime whenever its role changes, so after an election a lower uptime does not
+    // indicate a rejoin.
     return !elected && figureOf(now, 'uptime') < figureOf(before, 'uptime') ? [{ kind: 'rejoined', atMs, server }] : [];
   }
 }

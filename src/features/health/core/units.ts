@@ -1,4 +1,4 @@
-/** Figures with their units, as people read and type them. The signs are the same in every language. */
+/** Formats and parses metric values with units. The unit symbols are the same in every language. */
 
 import { COUNTS, readAmount, SIZES, SPANS, type Units } from '../../../core/filter/amounts.ts';
 
@@ -36,14 +36,14 @@ const TYPED: Readonly<Record<Unit, Units>> = {
 const grouped = (value: number): string =>
   String(value).replace(/^\d+/, (digits) => digits.replace(/\B(?=(\d{3})+$)/g, ','));
 
-/** Rounded for reading: `148 ms`, `2.4 s`, `9,840`. */
+/** Formats a rounded value for display, such as `148 ms`, `2.4 s` or `9,840`. */
 export function formatValue(value: number, unit: Unit): string {
   const [sign, factor] = STEPS[unit].findLast(([, step]) => step === 1 || value >= step) ?? ['', 1];
   const scaled = value / factor;
   return grouped(Number(scaled.toFixed(scaled < 10 ? 1 : 0))) + sign;
 }
 
-/** Exact, so that `readValue` gives it back. */
+/** Formats a value without rounding, so that `parseMetricValue` returns the same number. */
 export function writeValue(value: number, unit: Unit): string {
   if (value === 0 && unit === 'ms') return '0 s';
   const [sign, factor] = STEPS[unit].findLast(([, step]) => step === 1 || (value >= step && value % step === 0)) ?? [
@@ -53,7 +53,11 @@ export function writeValue(value: number, unit: Unit): string {
   return grouped(value / factor) + sign;
 }
 
-/** @returns null for what is no such figure; a time other than 0 needs its unit */
+/**
+ * Parses a value with its unit. A duration other than 0 must have a unit.
+ *
+ * @returns Null if the text is not a valid value.
+ */
 export function readValue(text: string, unit: Unit): number | null {
   if (text.trim() === '0') return 0;
   const value = readAmount(unit === 'percent' ? text.replace(/%\s*$/, '') : text, TYPED[unit]);

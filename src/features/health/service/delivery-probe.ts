@@ -1,6 +1,6 @@
 /**
- * The probe: on each server, alone, a session writes to a node of its own and waits for the notification. Must hold: it
- * makes nothing but one ephemeral node for each session, so that nothing stays, however this process ends.
+ * Measures watch delivery on each server: a session connected only to that server writes to its own znode and waits for
+ * the notification. Each session creates just one ephemeral znode, so nothing is left behind however this process ends.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -17,14 +17,14 @@ import type { ProbeResult } from '../core/rules/breaches.ts';
 import { throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
 import type { MonitorTarget } from './target.ts';
 
-/** The names of the probe's nodes begin so. */
+/** The name prefix of the probe's ephemeral znodes. */
 export const PROBE_PREFIX = 'zooscope-probe-';
 const TIMEOUT_MS = 10_000;
 const FAILED: ProbeResult = { kind: 'failed' };
 const ACL = [{ perms: Perms.READ | Perms.WRITE, id: ANYONE }];
 const EMPTY = new Uint8Array(0);
 
-/** Keeps a session for each server between its runs. */
+/** Runs the probe, and keeps one session per server open between runs. */
 export class DeliveryProbe {
   readonly #target: () => MonitorTarget;
   readonly #sessions = new Map<string, Promise<ZooKeeper>>();
@@ -33,7 +33,11 @@ export class DeliveryProbe {
     this.#target = target;
   }
 
-  /** Two requests, once its node is there. @throws CancelledError */
+  /**
+   * Probes one server. This takes two requests once the probe's znode exists.
+   *
+   * @throws CancelledError if `signal` aborts.
+   */
   async run(address: ServerAddress, parent: string, signal: CancelSignal): Promise<ProbeResult> {
     throwIfCancelled(signal);
     const server = formatServer(address);
@@ -52,7 +56,7 @@ export class DeliveryProbe {
     return result;
   }
 
-  /** Ends the sessions on all servers but these, and with them their nodes. */
+  /** Closes the sessions on all other servers, which also deletes their znodes. */
   async keepOnly(servers: readonly string[]): Promise<void> {
     await Promise.all(
       [...this.#sessions.keys()].filter((server) => !servers.includes(server)).map((server) => this.#end(server)),
@@ -62,7 +66,7 @@ export class DeliveryProbe {
   async #end(server: string): Promise<void> {
     const session = this.#sessions.get(server);
     this.#sessions.delete(server);
-    // One that could not be opened has failed its run.
+    // Ignore a session that failed to open, because `run` has already reported that failure.
     await session?.then(
       (client) => client.close(),
       () => undefined,

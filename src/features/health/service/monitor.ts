@@ -1,4 +1,4 @@
-/** Monitors one ensemble. In: rounds, from whoever asks the servers anyway. Out: samples, events and alarms. */
+/** Monitors one ensemble. It turns the status polls that the caller already makes into samples, events and alerts. */
 
 import type { Logger } from '../../../core/base/logger.ts';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
@@ -18,13 +18,13 @@ import type { MonitorTarget } from './target.ts';
 
 export interface Outcome {
   readonly evidence: Evidence;
-  /** With the alarms that began and ended. */
+  /** The events of this poll, including alerts that fired or were resolved. */
   readonly events: readonly HealthEvent[];
-  /** What people are to be told. */
+  /** The alert transitions that users should be notified of. */
   readonly news: readonly AlarmNews[];
 }
 
-/** One round at a time. */
+/** Evaluates the status polls of one ensemble. Calls to `processPoll` must not overlap. */
 export class Monitor {
   readonly alarms = new Alarms();
   readonly #target: () => MonitorTarget;
@@ -33,7 +33,7 @@ export class Monitor {
   readonly #cancel = createCancel();
   #rules: Rules;
   #last: Evidence | null = null;
-  /** Whether the last sample includes a reading of memory and disk. */
+  /** Whether the last sample includes memory and disk usage. */
   #hasResources = false;
 
   constructor(target: () => MonitorTarget, rules: Rules, logger: Logger) {
@@ -46,12 +46,12 @@ export class Monitor {
     return this.#rules;
   }
 
-  /** Of the last round. */
+  /** The data from the most recent poll, or null before the first one. */
   get last(): Evidence | null {
     return this.#last;
   }
 
-  /** Servers that allow neither `mntr` nor have an AdminServer to be reached. */
+  /** The servers that refuse `mntr` and have no reachable AdminServer. */
   get withoutFigures(): string[] {
     const servers = this.#last?.status.servers ?? [];
     return servers
@@ -59,18 +59,22 @@ export class Monitor {
       .map(({ server }) => server);
   }
 
-  /** Enabled rules that cannot fire, because no server reports their metric. */
+  /** The enabled rules that cannot fire, because no server reports their metric. */
   get unmeasured(): RuleName[] {
     return this.#last === null ? [] : listUnmeasuredRules(this.#rules, this.#last, this.#hasResources);
   }
 
-  /** They count from the next round; the probe's nodes are gone when this ends. */
+  /** Replaces the rules from the next poll on. The probe's znodes are deleted before the promise resolves. */
   async setRules(rules: Rules): Promise<void> {
     this.#rules = rules;
     await this.#side.stop();
   }
 
-  /** @throws CancelledError after `close` */
+  /**
+   * Takes a sample from a status poll and evaluates the rules.
+   *
+   * @throws CancelledError after `close`.
+   */
   async take(round: ClusterStatus): Promise<Outcome> {
     const { asking, packetBytesMax, inLab = false, stopped = false } = this.#target();
     const side = this.#side;

@@ -1,4 +1,7 @@
-/** An open connection with its monitor, its stored figures and rules, and its outbox. Must hold: a disk that fails stops no alarm. */
+/**
+ * Ties together the health monitor of an open connection, its stored metrics and rules, and its alert outbox. A disk
+ * failure never prevents an alert.
+ */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
@@ -17,14 +20,14 @@ import { messageOf, Outbox, receiversOf } from './outbox.ts';
 import { StoredTimeline } from './stored-timeline.ts';
 import type { MonitorTarget } from './target.ts';
 
-/** Rounds that come sooner are passed over, which bounds a day's samples. */
+/** A poll that arrives sooner than this after the last one is ignored, which limits the number of samples per day. */
 const SPACING_MS = 4 * SECOND;
-/** While a rule is broken and its alarm has not come, so that it comes on time. */
+/** The poll interval while a rule is violated but its alert has not fired yet, so that the alert fires on time. */
 const ALERT_MS = 10 * SECOND;
 
 export interface MonitoredParts extends MonitoringPorts {
   readonly connectionId: string;
-  /** The beginning of its files' names. */
+  /** The prefix of this connection's file names. */
   readonly key: string;
   readonly target: () => MonitorTarget;
   readonly clock: Clock;
@@ -37,14 +40,14 @@ type Trouble = MonitorState['troubles'][number];
 export class MonitoredConnection implements RoundReader {
   readonly monitor: Monitor;
   readonly stored: StoredTimeline;
-  /** What was kept has been read. Never rejects. */
+  /** Resolves when the stored rules and history have been loaded. It never rejects. */
   readonly loaded: Promise<unknown>;
   readonly #parts: MonitoredParts;
   readonly #outbox: Outbox;
   readonly #troubles = new Map<string, Trouble>();
   #busy = false;
 
-  /** @param after the end of whoever had these files before */
+  /** @param previousClosed Resolves when the previous user of the same files has finished writing them. */
   constructor(parts: MonitoredParts, after: Promise<unknown>) {
     this.#parts = parts;
     this.monitor = new Monitor(parts.target, DEFAULT_RULES, parts.logger);
@@ -80,7 +83,7 @@ export class MonitoredConnection implements RoundReader {
     };
   }
 
-  /** Tells the views. */
+  /** Sends the current state to the renderer. */
   changed(): void {
     this.#parts.tell('health.changed', this.state());
   }
@@ -111,10 +114,14 @@ export class MonitoredConnection implements RoundReader {
     }
   }
 
-  /** @throws UsageError FileFailed: the rules are then as before */
+  /**
+   * Stores and applies new rules.
+   *
+   * @throws UsageError (FileFailed), in which case the old rules stay in effect.
+   */
   async saveRules(rules: Rules): Promise<void> {
     const { folder, key, clock } = this.#parts;
-    // Lines that were not understood may be those of a newer release.
+    // Back up a rules file that failed to parse, because its lines may come from a newer release.
     if (this.#troubles.has('rules'))
       await folder.log(`${key}.rules-${clock.wallMs()}.bad`).replace(await this.#ruleLines());
     await folder.log(`${key}.rules`).replace(formatRules(rules, false).trimEnd().split('\n'));
@@ -123,7 +130,7 @@ export class MonitoredConnection implements RoundReader {
     this.changed();
   }
 
-  /** Never rejects. */
+  /** Stops monitoring and writes any pending samples. It never rejects. */
   async close(): Promise<void> {
     await Promise.allSettled([this.#outbox.close(), this.monitor.close(), this.loaded.then(() => this.stored.flush())]);
   }

@@ -1,4 +1,4 @@
-/** Monitors each connection for as long as it is open, by the rounds of the cluster service. */
+/** Monitors each connection while it is open, using the status polls of the cluster service. */
 
 import type { Event } from '../../../core/base/emitter.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
@@ -48,12 +48,12 @@ function readRules(text: string): Rules {
   return rules;
 }
 
-/** Behind the calls `health.*`. */
+/** Implements the `health.*` calls. */
 export class MonitoringService {
   readonly #parts: MonitoringParts;
   readonly #monitored = new Map<string, MonitoredConnection>();
   readonly #runningJobs = new Set<string>();
-  /** Of all that have been closed. */
+  /** Resolves when all stopped monitors have finished closing. */
   #closing: Promise<unknown> = Promise.resolve();
   readonly #stopListening: () => void;
 
@@ -111,7 +111,7 @@ export class MonitoringService {
     },
   };
 
-  /** Ends the probes, and writes what waits. */
+  /** Stops the probes and writes any pending samples. */
   async close(): Promise<void> {
     this.#stopListening();
     for (const connectionId of this.#monitored.keys()) this.#end(connectionId);
@@ -158,14 +158,19 @@ export class MonitoringService {
     this.#monitored.delete(connectionId);
   }
 
-  /** The rules of a connection that is deleted may hold a webhook's secret; its figures go when they are old. */
+  /**
+   * Deletes the rules of a deleted profile, because they may contain a webhook's secret. Its metrics are removed later,
+   * when they expire.
+   */
   #forget(profileId: string): void {
     const { monitoring } = this.#parts;
     const { logger } = this.#parts.ports;
     monitoring?.folder.remove(`${keyOf(profileId)}.rules`).catch((error: unknown) => logger.log('warn', String(error)));
   }
 
-  /** Our own jobs show in the figures, so they stand beside them. */
+  /**
+   * Adds an event to the timeline when one of the app's own jobs starts, because the job's load shows in the metrics.
+   */
   #noteJob({ jobId, state, dryRun, work }: TransferJob): void {
     if (state !== 'running') this.#runningJobs.delete(jobId);
     if (state !== 'running' || dryRun || work.kind === 'compare' || this.#runningJobs.has(jobId)) return;

@@ -1,4 +1,7 @@
-/** Sends alarms to their receivers. Must hold: each gets them in order; one that fails holds up no other; failures are told. */
+/**
+ * Delivers alerts to webhooks and commands. Each receiver gets its alerts in order, a failing receiver does not delay
+ * the others, and every failure is reported.
+ */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import { errorMessage } from '../../../core/base/thrown.ts';
@@ -21,7 +24,9 @@ const LAST_CHANCE_MS = 3 * SECOND;
 
 class DeliveryError extends Error {}
 
-/** An alarm as receivers get it (docs/alarm-rules.md). `text` is what Slack and Mattermost show. */
+/**
+ * Builds the documented JSON payload that receivers get for an alert. Slack and Mattermost display its `text` field.
+ */
 export function messageOf(ensemble: string, { state, atMs, alarm }: AlarmNews) {
   const { key, rule, code, tone, confidence, servers, paths, facts, sinceMs } = alarm;
   const { title, why, next } = findingText(alarm);
@@ -30,7 +35,7 @@ export function messageOf(ensemble: string, { state, atMs, alarm }: AlarmNews) {
     state === 'resolved'
       ? `over after ${lasted}: ${title}`
       : `${title}${formatConfidenceLabel(confidence)}${atMs > sinceMs ? ` (for ${lasted})` : ''}. ${why} ${next}`;
-  // Chats take <...> for mentions and links, and others choose the names of nodes.
+  // Chat services treat <...> as a mention or link, and znode names are untrusted input.
   const text = oneLine(`${ensemble}: ${says}`).replace(/<(?=[^\s=])/g, '‹');
   return {
     version: 1,
@@ -59,12 +64,12 @@ export type AlarmMessage = ReturnType<typeof messageOf>;
 
 export interface Receiver {
   readonly id: string;
-  /** For people; without secrets. */
+  /** A display name that contains no secrets. */
   readonly name: string;
   send(message: AlarmMessage): Promise<void>;
 }
 
-/** What a program finds in its environment. */
+/** Returns the environment variables that are passed to an alert command. */
 export function environmentOf({ ensemble, state, rule, tone, title, text }: AlarmMessage): Record<string, string> {
   return Object.fromEntries(
     Object.entries({ ensemble, state, rule, tone, title, text }).map(([name, value]) => [
@@ -87,7 +92,7 @@ function createWebhookReceiver(name: string, webhook: Webhook, messenger: Messen
   };
 }
 
-/** The webhooks and commands of the rules. */
+/** Creates a receiver for each webhook and command in the rules. */
 export function receiversOf({ webhooks, commands }: Rules, messenger: Messenger, clock: Clock): Receiver[] {
   return [
     ...webhooks
@@ -105,14 +110,18 @@ export function receiversOf({ webhooks, commands }: Rules, messenger: Messenger,
   ];
 }
 
-/** @returns why it failed, or null */
+/** @returns The reason why delivery failed, or null on success. */
 const sendOnce = (receiver: Receiver, message: AlarmMessage): Promise<string | null> =>
   receiver.send(message).then(
     () => null,
     (error: unknown) => oneLine(`${receiver.name}: ${errorMessage(error)}`),
   );
 
-/** Sends one test to each. @returns what failed */
+/**
+ * Sends a test alert to each receiver.
+ *
+ * @returns A message for each delivery that failed.
+ */
 export async function testReceivers(receivers: readonly Receiver[], ensemble: string, atMs: number): Promise<string[]> {
   const alarm = { ...findingOf('test', 'note'), key: 'test', rule: 'test', sinceMs: atMs, silentUntilMs: null };
   const message = messageOf(ensemble, { state: 'firing', atMs, alarm });
@@ -121,7 +130,7 @@ export async function testReceivers(receivers: readonly Receiver[], ensemble: st
   );
 }
 
-/** A queue for each receiver; a message is tried four times. */
+/** Keeps a queue of alerts for each receiver, and makes up to four attempts to deliver each alert. */
 export class Outbox {
   readonly #clock: Clock;
   readonly #tried: (receiver: Receiver, failure: string | null) => void;
@@ -129,7 +138,7 @@ export class Outbox {
   readonly #cancel = createCancel();
   #drained = Promise.resolve();
 
-  /** @param tried is told of each attempt */
+  /** @param onAttempt Called after each delivery attempt, with null if it succeeded. */
   constructor(clock: Clock, tried: (receiver: Receiver, failure: string | null) => void) {
     this.#clock = clock;
     this.#tried = tried;
@@ -144,7 +153,7 @@ export class Outbox {
     }
   }
 
-  /** Gives what is under way a moment; nothing is sent after that. */
+  /** Waits up to CLOSE_GRACE_MS for pending deliveries. Nothing is sent after that. */
   async close(): Promise<void> {
     if (this.#queues.size > 0) await withTimeout(this.#clock, LAST_CHANCE_MS, undefined, () => this.#drained, null);
     this.#cancel.cancel();

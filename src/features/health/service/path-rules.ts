@@ -1,4 +1,7 @@
-/** Looks whether a path rule holds, by the walk of a search. Must hold: bounded in nodes and pace; what was not seen is said. */
+/**
+ * Checks a path rule by scanning its subtree as a search does. The number of znodes and the scan rate are limited, and
+ * the result says so if the scan was incomplete.
+ */
 
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import { noCounts } from '../../../app/contract/scan.ts';
@@ -22,10 +25,16 @@ const NODES_PER_SECOND = 2_000;
 const NAMED_MAX = 10;
 const PATIENCE_MS = 5_000;
 
-/** With the number of nodes that were read for it. */
+/** The result of a path rule, with the number of znodes that were read to check it. */
 export type PathCheck = PathResult & { readonly nodes: number };
 
-/** @param probe where the probe has its nodes @returns null while the ensemble cannot be asked @throws CancelledError */
+/**
+ * Checks one path rule.
+ *
+ * @param probe The parent path of the probe's znodes.
+ * @returns Null while the ensemble is unreachable.
+ * @throws CancelledError if `signal` aborts.
+ */
 export async function checkPathRule(
   target: MonitorTarget,
   rule: PathRule,
@@ -36,9 +45,10 @@ export async function checkPathRule(
   const result = { found: 0, paths: [] as string[], unchecked: null as string | null, nodes: 1 };
   try {
     const { stat } = await target.client.exists(rule.path, { signal });
-    // A mistyped path would pass for one where nothing is wrong.
+    // Report a missing path, or else a mistyped path would look healthy.
     if (stat === null) return { ...result, missing: true };
-    // Neither /zookeeper nor the nodes of probes count.
+    // `numChildren` is enough only if no child has to be excluded. /zookeeper and the probe's znodes must not be
+    // counted.
     const countsAll = !rule.deep && rule.path !== '/' && rule.path !== probe && conditionsOf(rule.filter).length === 0;
     if (countsAll) return { ...result, found: stat.numChildren };
     await walk(target, rule, result, signal);
@@ -59,7 +69,7 @@ async function walk(
   const { client, asking, name, packetBytesMax } = target;
   const control = new Control(asking.clock, NODES_PER_SECOND, () => undefined);
   const release = onCancel(signal, () => control.cancel());
-  // Single reads: many values in one reply would look like a node near jute.maxbuffer.
+  // Do not batch reads: many values in one reply would look like a znode that is close to jute.maxbuffer.
   const source = {
     name,
     requestBytesMax: packetBytesMax,
@@ -89,7 +99,7 @@ async function walk(
     await findNodes({ ground, control, counts, onStep }, filter, around, ({ path }) => {
       if (path !== rule.path && result.found++ < NAMED_MAX) result.paths.push(path);
     }).catch((error: unknown) => {
-      // The filter may name a deeper place, which need not be there.
+      // The filter may name a deeper path, which does not have to exist.
       if (!isAnswer(error, 'NoNode')) throw error;
     });
     if (counts.ownerUnknown) result.unchecked = `no server lists the owner of ${counts.ownerUnknown.path}`;
@@ -101,7 +111,7 @@ async function walk(
   }
 }
 
-/** No deeper than the rule goes, and past the nodes of probes. */
+/** Limits a scan source to the rule's depth, and makes it skip the probe's znodes. */
 function narrowed(ground: Ground, { path, deep }: PathRule): Ground {
   const counts = (node: string): boolean =>
     (deep || !node.includes('/', path.length + 1)) && !nodeName(node).startsWith(PROBE_PREFIX);

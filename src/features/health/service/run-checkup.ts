@@ -1,4 +1,7 @@
-/** Asks an ensemble for what the check-up judges. Must hold: nothing is written, and no more than the top of the tree is read. */
+/**
+ * Collects the data for a health check of an ensemble. It writes nothing, and apart from path rules and quotas it reads
+ * only the top level of the tree.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
@@ -26,7 +29,7 @@ import { askServing, withAdminFigures, type ServerQuestions } from './server-det
 import { isConnected, type MonitorTarget } from './target.ts';
 
 export const CHECKED_ACLS_MAX = 100;
-/** A root with more children is not listed. */
+/** The children of the root are not listed if there are more than this. */
 const LISTED_MAX = 10_000;
 const AT_ONCE_MAX = 8;
 const BETWEEN_ROUNDS_MS = 1_000;
@@ -35,13 +38,13 @@ const READING_MS = 15_000;
 export interface CheckupParts {
   readonly target: MonitorTarget;
   readonly rules: Rules;
-  /** Asks every server for its figures. */
+  /** Polls every server for its status and metrics. */
   readonly round: () => Promise<ClusterStatus>;
-  /** How many requests were sent so far. */
+  /** Returns the number of requests sent so far. */
   readonly requests: () => number;
 }
 
-/** @throws CancelledError */
+/** @throws CancelledError if `signal` aborts. */
 export async function runCheckup(
   { target, rules, round, requests }: CheckupParts,
   signal: CancelSignal,
@@ -68,7 +71,7 @@ export async function runCheckup(
   const isKeeper = status.isKeeper === true;
   const beside = await askServing(asking, status, signal, (questions, own) => questions.resources(own));
   const { sample: recent } = sampler.take({ status, health, states, packetBytesMax, beside });
-  // In one second a server may have had nothing to do.
+  // A server may have been idle during the one-second interval, so fall back to its values since startup.
   const values = status.servers.flatMap((each) =>
     METRIC_NAMES.map((metric) => {
       const value = metric === 'packet' ? NaN : valueOf(recent, each.server, metric);

@@ -1,4 +1,7 @@
-/** What a server tells beside its round: by a four-letter word, or where that is refused by its AdminServer. Null or NaN: neither did. */
+/**
+ * Fetches server details that the regular status poll does not include. It uses four-letter commands, and falls back to
+ * the AdminServer if they are refused. A result is null or NaN if neither provides it.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
@@ -18,9 +21,12 @@ import {
 
 const SERVERS_AT_ONCE_MAX = 16;
 
-/** One server that is asked. Every method may throw CancelledError. */
+/** Queries one server. Every method may throw CancelledError. */
 export class ServerQuestions {
-  /** The refusals of servers whose AdminServer has shown to be theirs; it is asked anew when they are forgotten. */
+  /**
+   * Marks the servers whose AdminServer has been verified to belong to them. The key is the server's set of refused
+   * commands, so the check is repeated when that set is discarded.
+   */
   static readonly #confirmed = new WeakSet<Set<string>>();
   readonly address: ServerAddress;
   readonly #asking: Asking;
@@ -32,9 +38,9 @@ export class ServerQuestions {
     this.#signal = signal;
   }
 
-  /** Memory and disk. */
+  /** Returns the memory usage as a percentage and the disk usage in bytes. */
   async resources({ product, version }: ServerStatus): Promise<Values> {
-    // 3.4 reports neither, and logs an error for `dirs`.
+    // ZooKeeper 3.4 reports neither value, and logs an error when it receives `dirs`.
     if (version?.startsWith('3.4.') === true) return { memory: NaN, disk: NaN };
     if (product === 'keeper') {
       const sizes = await this.#pairs('dirs', null);
@@ -45,15 +51,19 @@ export class ServerQuestions {
     // 3.10 renamed os.memory.* to jvm.memory.* (ZOOKEEPER-4792).
     const memory = (part: string): number =>
       parseFloat(environment?.get(`jvm.memory.${part}`) ?? environment?.get(`os.memory.${part}`) ?? '');
-    // Our own server has no heap to report: it tells what its process takes, and what the machine has.
+    // The embedded server has no JVM heap. It reports the memory of its process as the total, and that of the machine
+    // as the maximum.
     const used = memory('total') - (environment?.has('node.version') === true ? 0 : memory('free'));
     const data = Number(dirs?.get('datadir_size'));
     const log = Number(dirs?.get('logdir_size'));
-    // One directory for both is told twice, and may have grown a little in between.
+    // If data and logs share a directory, its size is reported twice and may have grown slightly in between.
     return { memory: (100 * used) / memory('max'), disk: Math.abs(data - log) <= data / 1000 ? data : data + log };
   }
 
-  /** Under the names of `conf`; `membership` is the ids and kinds of the members, whose addresses may differ by server. */
+  /**
+   * Returns the server's settings under the names that `conf` uses. `membership` holds only the ids and roles of the
+   * members, because their addresses may differ between servers.
+   */
   async settings(): Promise<Map<string, string> | null> {
     const pairs = await this.#pairs('conf', 'configuration');
     if (pairs === null) return null;
@@ -82,13 +92,18 @@ export class ServerQuestions {
     return seconds > 0 ? seconds * SECOND : null;
   }
 
-  /** Those that `mntr` would have told. */
+  /** Fetches from the AdminServer the metrics that `mntr` would have returned. */
   async figures(): Promise<Record<string, number> | null> {
     const fields = await this.#admin('monitor');
     return fields === null ? null : pickFigures((name) => (typeof fields[name] === 'number' ? fields[name] : null));
   }
 
-  /** @param command the AdminServer's equivalent, if there is one @returns null unless the reply has a key and a value */
+  /**
+   * Runs a four-letter command and parses its reply into key-value pairs.
+   *
+   * @param command The equivalent AdminServer command, if there is one.
+   * @returns Null if no reply contains a pair.
+   */
   async #pairs(word: string, command: string | null): Promise<Map<string, string> | null> {
     const text = await askWord(this.#asking, this.address, word, this.#signal);
     if (text !== null) {
@@ -100,7 +115,10 @@ export class ServerQuestions {
     return fields === null ? null : new Map(Object.entries(fields).map(([name, value]) => [name, String(value)]));
   }
 
-  /** The AdminServer on a machine may be that of another ZooKeeper there. */
+  /**
+   * Sends an AdminServer command. The client port is verified first, because the AdminServer on that host may belong to
+   * another ZooKeeper server.
+   */
   async #admin(command: string): ReturnType<typeof askAdmin> {
     const refused = refusedBy(this.#asking, this.address);
     if (!ServerQuestions.#confirmed.has(refused)) {
@@ -109,13 +127,18 @@ export class ServerQuestions {
       else ServerQuestions.#confirmed.add(refused);
     }
     const fields = await askAdmin(this.#asking, this.address, command, this.#signal);
-    // One that has answered before was only busy.
+    // An AdminServer that has replied before was only busy, so do not mark it as unavailable.
     if (ServerQuestions.#confirmed.has(refused)) refused.delete('admin');
     return fields;
   }
 }
 
-/** Asks each server of a round that serves. @returns the answers by server @throws CancelledError */
+/**
+ * Calls `fetchOne` for each server that was serving in the status poll.
+ *
+ * @returns The results, keyed by server.
+ * @throws CancelledError if `signal` aborts.
+ */
 export async function askServing<T>(
   asking: Asking,
   { servers }: ClusterStatus,
@@ -138,7 +161,11 @@ export async function askServing<T>(
   );
 }
 
-/** The round with the figures of AdminServers where `mntr` is refused, as it is by default. @throws CancelledError */
+/**
+ * Adds the AdminServer's metrics to the status of each server that refuses `mntr`, which servers do by default.
+ *
+ * @throws CancelledError if `signal` aborts.
+ */
 export async function withAdminFigures(
   asking: Asking,
   status: ClusterStatus,

@@ -1,6 +1,7 @@
 /**
- * What is found out beside the rounds, each at its own pace: memory and disk, the probe, path rules, who floods. Must
- * hold: no round waits for them, none runs twice at once, and nothing is asked without a round.
+ * Runs the health checks that have their own intervals: memory and disk usage, the watch probe, path rules, and the
+ * search for the busiest client. They are started only by a status poll, never delay one, and never overlap with their
+ * own previous run.
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
@@ -19,11 +20,11 @@ import { askServing, type ServerQuestions } from './server-details.ts';
 import { isConnected, type MonitorTarget } from './target.ts';
 
 const EVERY_MS = { resources: MINUTE, probe: 10 * SECOND, paths: 0, busiest: 30 * SECOND };
-/** A path rule is looked at every 20 seconds, and less often where that would be more than 1,000 nodes a minute. */
+/** A path rule is checked every 20 seconds, or less often if that would read more than 1,000 znodes per minute. */
 const PATH_PACE = { leastMs: 20 * SECOND, perNodeMs: MINUTE / 1_000 };
 const CLIENTS_COMPARED_MS = 2 * SECOND;
 
-/** The last results, for the next reading. */
+/** Runs the background checks, and holds their latest results for the next sample. */
 export class SideChecks {
   probes: ReadonlyMap<string, ProbeResult> = new Map();
   readonly paths = new Map<string, PathCheck & { readonly dueMs: number }>();
@@ -41,13 +42,13 @@ export class SideChecks {
     this.#probe = new DeliveryProbe(target);
   }
 
-  /** What they add to a server's figures. */
+  /** Returns the metrics that the background checks have measured for a server. */
   valuesOf(server: string): Values {
     const probe = this.probes.get(server);
     return { ...this.#resources.get(server), ...(probe?.kind === 'delivered' && { probe: probe.ms }) };
   }
 
-  /** Begins those that are due. */
+  /** Starts the checks that are due, without waiting for them. */
   begin(rules: Rules, status: ClusterStatus, sample: Sample): void {
     const { asking, client } = this.#target();
     if (!isConnected(client)) for (const [rule, result] of this.paths) this.paths.set(rule, { ...result, stale: true });
@@ -62,7 +63,7 @@ export class SideChecks {
     else this.#whenDue('busiest', (signal) => this.#findBusiest({ ...status, servers: busy }, signal));
   }
 
-  /** Ends what runs and the probe's sessions; the next `begin` begins anew. */
+  /** Cancels the running checks and closes the probe's sessions. The next `startDueChecks` starts from scratch. */
   async stop(): Promise<void> {
     this.#cancel.cancel();
     this.#cancel = createCancel();

@@ -1,6 +1,6 @@
 /**
- * A timeline on disk: lines of JSON, a file for each day and kind. Must hold: files are only added to, and removed whole;
- * a damaged line costs that line; files of another version are left alone.
+ * Stores a health timeline as JSON lines, with one file per day and kind. Files are only appended to or deleted whole.
+ * A corrupt line is skipped, and files of another format version are left untouched.
  */
 
 import * as v from 'valibot';
@@ -10,9 +10,9 @@ import { METRIC_NAMES, type Sample } from '../core/metrics.ts';
 import { DAY, SECOND } from '../core/units.ts';
 import type { LogFolder } from '../../../app/service/ports.ts';
 
-/** What a crash can cost. A sync for each sample would disturb servers that share this disk. */
+/** The most data that a crash can lose. Syncing after each sample would disturb servers that share this disk. */
 const FLUSH_MS = 30 * SECOND;
-/** In the order in which they are read. */
+/** How long each kind of file is retained. The files are loaded in the order of these keys. */
 const KEPT_MS = { thin: THIN_KEPT_MS, raw: RAW_KEPT_MS, events: THIN_KEPT_MS };
 type Kind = keyof typeof KEPT_MS;
 const FILE = /^(.+)\.(thin|raw|events)\.(\d+)\.v1\.jsonl$/;
@@ -48,25 +48,28 @@ function parsed<T>(schema: v.GenericSchema<unknown, T>, line: string): T | null 
   }
 }
 
-/** The timeline of one saved connection. Whatever uses the disk may throw UsageError FileFailed; the memory is whole all the same. */
+/**
+ * The health timeline of one saved connection. Methods that use the disk may throw UsageError (FileFailed), but the
+ * timeline in memory stays complete.
+ */
 export class StoredTimeline {
   readonly timeline = new Timeline();
   readonly #folder: LogFolder;
   readonly #key: string;
-  /** By file. */
+  /** The lines that have not been written yet, keyed by file name. */
   #waiting = new Map<string, string[]>();
   #writing: Promise<unknown> = Promise.resolve();
   #flushedMs = 0;
   #day = 0;
   #eventsToday = 0;
 
-  /** @param key the beginning of its files' names */
+  /** @param key The prefix of this timeline's file names. */
   constructor(folder: LogFolder, key: string) {
     this.#folder = folder;
     this.#key = key;
   }
 
-  /** Once, before anything is added. */
+  /** Loads the stored files. Call it once, before anything is added. */
   async load(): Promise<void> {
     const names = [...(await this.#folder.names())].sort();
     for (const kind of Object.keys(KEPT_MS) as Kind[]) {
@@ -76,14 +79,18 @@ export class StoredTimeline {
     }
   }
 
-  /** @returns whether it was written now */
+  /**
+   * Adds a sample and its events.
+   *
+   * @returns True if they were written to disk now, false if they were only buffered.
+   */
   async add(sample: Sample, events: readonly HealthEvent[]): Promise<boolean> {
     this.#remember(sample);
     this.#queue('raw', sample.atMs, lineOf(sample));
     for (const event of events) this.addEvent(event);
     if (events.length === 0 && Math.abs(sample.atMs - this.#flushedMs) < FLUSH_MS) return false;
     this.#flushedMs = sample.atMs;
-    // Also when the disk is full.
+    // Prune even if the flush fails, because the disk may be full.
     await this.flush().finally(() => this.#prune(sample.atMs));
     return true;
   }
@@ -124,7 +131,7 @@ export class StoredTimeline {
     if (this.#waiting.get(name)?.push(line) === undefined) this.#waiting.set(name, [line]);
   }
 
-  /** Once a day, and also the files of connections that nobody opens any more. */
+  /** Deletes expired files once a day, including those of connections that are no longer opened. */
   async #prune(nowMs: number): Promise<void> {
     if (this.#day === Math.floor(nowMs / DAY)) return;
     this.#day = Math.floor(nowMs / DAY);

@@ -1,27 +1,30 @@
-/** The ensemble that is monitored, in the app and on the command line alike. */
+/** Describes the ensemble that is monitored, for both the app and the command line. */
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { Asking } from '../../../app/service/server-queries/asking.ts';
 
-/** Read anew each time: the session, the servers and the settings may change meanwhile. */
+/** The monitored ensemble. Fetch it again for each use, because its session, servers and settings may change. */
 export interface MonitorTarget {
-  /** For those who are sent alarms. */
+  /** The name of the ensemble in alert messages. */
   readonly name: string;
   readonly client: ZooKeeper;
   readonly asking: Asking;
   readonly readOnly: boolean;
-  /** It is known already that the servers demand a login, which the session does not have. */
+  /** Whether the servers are already known to require a login that the session does not have. */
   readonly lacksLogin?: boolean;
-  /** It is being broken on purpose: its elections and expired sessions do not add up to an alarm. */
+  /**
+   * Whether the ensemble is in the Lab, where faults are deliberate. Its elections and expired sessions then do not
+   * accumulate into an alert.
+   */
   readonly inLab?: boolean;
-  /** A local ensemble that was stopped: that it does not answer is no alarm. */
+  /** Whether this is a local ensemble that the user has stopped. Being unreachable then raises no alert. */
   readonly stopped?: boolean;
-  /** The servers' jute.maxbuffer. */
+  /** The servers' jute.maxbuffer, in bytes. */
   readonly packetBytesMax: number;
-  /** Another session with the same chroot and credentials, on this server alone. */
+  /** Opens another session with the same chroot and credentials, connected only to this server. */
   openSession(server: ServerAddress): Promise<ZooKeeper>;
 }
 
-/** Whether requests are answered just now, and would not wait. */
+/** Returns whether the client is connected, so that a request would be sent immediately. */
 export const isConnected = ({ state }: ZooKeeper): boolean => state === 'connected' || state === 'connectedReadOnly';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The alarms: what, since when, why it matters, what to do; and under them what is about to become one. */
+/** Lists the firing alerts with their start time, impact and suggested action. Pending alerts are listed below them. */
 import { computed } from 'vue';
 import type { Alarm, MonitorState } from '../contract.ts';
 import { hasRecovered } from '../core/alarm-status.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The check-up: run by a click; what is wrong and risky with its repair, and folded what is fine or not known. */
+/**
+ * Runs the health checks on request. Errors and warnings are listed with their fixes. Passed and inconclusive checks
+ * are collapsed.
+ */
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { Checkup, HealthFinding } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';

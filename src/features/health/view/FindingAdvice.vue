@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What to do about a finding, with the view that shows it and Apache's word on it. */
+/** Shows the suggested action for a finding, with links to the related view and to Apache's documentation. */
 import { computed } from 'vue';
 import type { HealthFinding } from '../contract.ts';
 import { findSource, viewOf } from '../core/messages/wording.ts';
@@ -36,7 +36,7 @@ function show(): void {
 </template>
 
 <style scoped>
-/* One thing with the row above it, whose line it covers. */
+/* Covers the bottom border of the row above, so that the two look like one item. */
 .advice {
   display: flex;
   flex-wrap: wrap;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** All figures of all servers on one time, under who led and what happened. Pointing reads every row at once; dragging zooms. */
+/** Charts all metrics, leaders and events on one time axis. Hover to read values, and drag to zoom. */
 import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
 import type { HealthSpan } from '../contract.ts';
 import { THIN_STEP_MS } from '../core/history/timeline.ts';
@@ -49,7 +49,7 @@ onMounted(() => observer.observe(frame.value as HTMLElement));
 onBeforeUnmount(() => observer.disconnect());
 
 const times = computed(() => span.points.map(({ atMs }) => atMs));
-/** In the first minutes it is as long as what is known. */
+/** While the history is shorter than the selected range, the axis covers only the recorded time. */
 const axis = computed(() => ({
   fromMs: zoomed || before?.points.length ? span.fromMs : Math.min(times.value[0] ?? span.fromMs, span.toMs - MINUTE),
   toMs: span.toMs,
@@ -59,7 +59,7 @@ const axis = computed(() => ({
 const rows = computed(() => rowsOf(span, before, rules, axis.value));
 const bottom = computed(() => LAYOUT.head + rows.value.length * LAYOUT.row);
 
-/** Beside a figure there is room for the end of a name only, which is where those of servers differ. */
+/** Shortens a long server name to its end, which is usually the part that differs between servers. */
 function briefName(server = ''): string {
   const name = shortName(server, span.servers);
   return textWidth(name) <= NAME_WIDTH_MAX ? name : (/:\d+$/.exec(name)?.[0] ?? `…${name.slice(-7)}`);
@@ -92,7 +92,7 @@ const ticks = computed(() => {
   }));
 });
 
-/** Events that fall on one spot are one mark; its words stand before it where there is room. */
+/** Merges nearby events into one marker. Its label is drawn to the left if there is room. */
 const marks = computed(() => {
   const spots: { x: number; room: number; events: HealthSpan['events'] }[] = [];
   for (const event of span.events) {
@@ -119,7 +119,7 @@ const at = computed(() =>
 );
 const atMs = computed(() => times.value[at.value] ?? span.toMs);
 
-/** The figure for all, and under it that of the line pointed at, of who is beyond the limit, or of yesterday. */
+/** Returns the overall value, with a note for the hovered server, a server over the limit, or yesterday. */
 function readOut({ metric, top, limit }: ChartRow, index: number): { value: string; note: string; bad: boolean } {
   const text = (value = NaN): string => (Number.isNaN(value) ? '–' : formatValue(value, METRICS[metric].unit));
   const { each, overall } = figuresAt(span, metric, at.value);

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** How an ensemble is and has been: its figures over time, its servers, what happened; beside them alarms and the check-up. */
+/**
+ * The Health view. It shows an ensemble's metrics over time, its events and its servers. A side panel shows the alerts
+ * and the health checks.
+ */
 import { Download } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef } from 'vue';
 import { spanCsv, spanJson } from '../core/exports/span-files.ts';
@@ -38,7 +41,7 @@ import { SPANS, useSpan } from './use-span.ts';
 
 const RulesDialog = defineAsyncComponent(() => import('./RulesDialog.vue'));
 const EVENTS_SHOWN = 12;
-/** More than are kept: a file has every reading. */
+/** This exceeds the number of retained samples, so an exported file contains all of them. */
 const ALL_POINTS = 100_000;
 
 const { connectionId } = defineProps<{ connectionId: string }>();

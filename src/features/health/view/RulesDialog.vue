@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The rules of one connection: limits, path rules and the probe, who is told; and the same as files for other tools. */
+/**
+ * Edits the alert rules of one connection: thresholds, path rules, the write probe and notifications. The rules can
+ * also be exported for other tools.
+ */
 import { computed, reactive, ref, shallowRef, watch } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
@@ -54,7 +57,7 @@ const complaints = ref<readonly string[]>([]);
 const tested = ref<boolean>(false);
 const permission = ref<NotificationPermission>(notificationPermission());
 
-// A test result is about the receivers that were tested.
+// A test result is valid only for the receivers that were tested, so it is cleared when they change.
 watch([() => form.webhooks, () => form.commands], () => (tested.value = false));
 
 const labelOf = (column: 'limit' | 'duration', name: RuleName): string =>
@@ -64,7 +67,7 @@ const valueProblem = (text: string, unit: Unit): string | undefined =>
 const problemIn = (field: 'paths' | 'webhooks' | 'commands'): string | undefined =>
   reading.value.problems[field] && wordProblem(reading.value.problems[field]);
 
-/** Why a rule cannot fire as things are. */
+/** Returns the reason why a rule cannot fire with the current setup, or undefined if it can. */
 function unarmedHint(name: RuleName): string | undefined {
   if (name === 'delivery') return form.probe ? undefined : t('health.rules.probeOff');
   return BEYOND_SRVR.includes(name) && monitoring.of(connection.connectionId)?.withoutFigures.length
@@ -81,7 +84,7 @@ async function attempt(work: () => Promise<unknown> | void): Promise<void> {
   busy.value = false;
 }
 
-/** With rules that are whole; else it shows where they are not. */
+/** Wraps an action so that it runs only if the form is valid. Otherwise, the first tab with an error is shown. */
 const withRules = (work: (typed: Rules) => Promise<unknown> | void) => (): void => {
   if (reading.value.wrongPart === null) void attempt(() => work(reading.value.rules));
   else part.value = reading.value.wrongPart;
@@ -101,7 +104,7 @@ async function load(): Promise<void> {
   complaints.value = read?.problems.slice(0, 3).map(wordProblem) ?? [t('health.rules.tooLarge')];
   if (read === null || read.problems.length > 0) return;
   Object.assign(form, formOf(read.rules));
-  // Nobody allows writes without having seen it.
+  // The probe writes to the ensemble, so show its tab before the user saves an imported file that enables it.
   if (form.probe) part.value = 'paths';
 }
 

@@ -1,11 +1,14 @@
-/** From a span of figures to what is drawn. Pure. Must hold: a gap in the readings is never bridged. */
+/**
+ * Pure functions that convert a metric time series to chart geometry. A line is never drawn across a gap in the
+ * samples.
+ */
 
 import type { HealthSpan } from '../contract.ts';
 import { METRIC_NAMES, METRICS, overallOf, type MetricName } from '../core/metrics.ts';
 import { RULE_NAMES, RULES, type Rules } from '../core/rules/rules.ts';
 import { DAY, HOUR, MINUTE, SECOND } from '../core/units.ts';
 
-/** px */
+/** The dimensions of the chart's parts, in pixels. */
 export const LAYOUT = { label: 128, value: 106, head: 54, row: 50, axis: 22 } as const;
 const MARGIN = 6;
 
@@ -20,23 +23,26 @@ export const xOf = ({ fromMs, toMs, left, right }: Axis, atMs: number): number =
   Math.round((left + ((atMs - fromMs) / (toMs - fromMs)) * (right - left)) * 10) / 10;
 export const timeAt = ({ fromMs, toMs, left, right }: Axis, x: number): number =>
   fromMs + Math.min(1, Math.max(0, (x - left) / (right - left))) * (toMs - fromMs);
-/** Within its row. */
+/** Returns the y coordinate of a value, relative to the top of its row. */
 export const yOf = (top: number, value: number): number =>
   Math.round((LAYOUT.row - MARGIN - (value / top) * (LAYOUT.row - 2 * MARGIN)) * 10) / 10;
 
-/** In the order in which they are painted. */
+/** The line styles, in painting order. */
 export const STROKES = ['before', 'plain', 'leads', 'beyond'] as const;
 type Stroke = (typeof STROKES)[number];
 
 export interface ChartRow {
   readonly metric: MetricName;
-  /** The value at its upper edge. */
+  /** The metric value at the top edge of the row. */
   readonly top: number;
   readonly limit: number;
   readonly paths: Readonly<Record<Stroke, string>>;
 }
 
-/** Rows that are shown only once a figure has passed this; elections stand in the leader's band and among the events. */
+/**
+ * These metrics get a row only if a value exceeds the threshold. Elections never get one, because the leader band and
+ * the events show them.
+ */
 const SHOWN_ABOVE: Partial<Record<MetricName, number>> = {
   packet: 10,
   expired: 0,
@@ -44,9 +50,9 @@ const SHOWN_ABOVE: Partial<Record<MetricName, number>> = {
   elections: Infinity,
   leaderless: Infinity,
 };
-/** Every server tells these, from its second reading on. */
+/** Every server reports these metrics, starting with its second sample. */
 const ALWAYS_SHOWN: readonly MetricName[] = ['latency', 'requests'];
-/** So that one request or one millisecond is no mountain. */
+/** The minimum top of the scale for each unit, so that a single request or millisecond does not look like a spike. */
 const TOP_LEAST = { count: 10, ms: 10, bytes: 1_000, percent: 100 };
 
 const highestOf = (span: HealthSpan | null, metric: MetricName): number =>
@@ -55,7 +61,7 @@ const highestOf = (span: HealthSpan | null, metric: MetricName): number =>
     0,
   );
 
-/** Whether a server without a figure was only idle. */
+/** Whether a server has no value at this point only because it was idle, and not because it was unavailable. */
 const wasIdle = (span: HealthSpan, metric: MetricName, server: number, at: number): boolean =>
   METRICS[metric].sparse === true && span.lines['nodes']?.[server]?.[at] != null;
 
@@ -78,7 +84,11 @@ function trace(span: HealthSpan, { metric, top, limit }: Omit<ChartRow, 'paths'>
   return paths;
 }
 
-/** @param before the same span one day earlier */
+/**
+ * Builds one chart row for each visible metric.
+ *
+ * @param before The same time range one day earlier, or null if the comparison is off.
+ */
 export function rowsOf(span: HealthSpan, before: HealthSpan | null, rules: Rules, axis: Axis): ChartRow[] {
   const isShown = (metric: MetricName): boolean =>
     ALWAYS_SHOWN.includes(metric) || (metric in span.lines && highestOf(span, metric) > (SHOWN_ABOVE[metric] ?? -1));
@@ -98,7 +108,10 @@ export function rowsOf(span: HealthSpan, before: HealthSpan | null, rules: Rules
   });
 }
 
-/** Each server's figure at a point, an idle one's from the minute before; and the one for all. NaN where there is none. */
+/**
+ * Returns each server's value at a sample index, and the overall value. An idle server uses its last value from the
+ * previous minute. Missing values are NaN.
+ */
 export function figuresAt(
   span: HealthSpan,
   metric: MetricName,
@@ -118,7 +131,7 @@ export function figuresAt(
   return { each, overall: overallOf(metric, each, span.servers.indexOf(span.points[at]?.leader ?? '')) };
 }
 
-/** The index of the one that is nearest; -1 where there is none. */
+/** Returns the index of the value that is nearest to `target`, or -1 if there is none. */
 export function nearest(values: readonly number[], wanted: number): number {
   return values.reduce(
     (best, value, index) => (Math.abs(value - wanted) < Math.abs((values[best] ?? Infinity) - wanted) ? index : best),
@@ -133,7 +146,7 @@ export interface Term {
   width: number;
 }
 
-/** Who led from when to when. */
+/** Returns the position and width of each leader's term on the time axis. */
 export function termsOf({ points }: HealthSpan, axis: Axis): Term[] {
   const terms: Term[] = [];
   for (const { atMs, joined, leader, epoch } of points) {
@@ -163,7 +176,11 @@ const TICK_STEPS = [
 ];
 const TICK_DISTANCE = 76;
 
-/** Round times of the local clock. @param zoneMs how far that is ahead of UTC */
+/**
+ * Returns tick positions at round local times.
+ *
+ * @param zoneMs The offset of local time from UTC.
+ */
 export function ticksOf(
   { fromMs, toMs, left, right }: Axis,
   zoneMs: number,
@@ -175,5 +192,5 @@ export function ticksOf(
   return { stepMs, times };
 }
 
-/** About how wide small text is, px. */
+/** Estimates the width of a text in the chart's small font, in pixels. */
 export const textWidth = (text: string): number => text.replace(/[\u2e80-\uffef]/g, '..').length * 6;

@@ -1,4 +1,6 @@
-/** The Health view. What the command line says as well comes from src/monitoring/words. */
+/**
+ * Messages for the Health view. The English messages that the CLI also prints are imported from the monitoring code.
+ */
 
 import { FINDINGS } from '../core/messages/findings.ts';
 import { KEEPER_FINDINGS } from '../core/messages/keeper-findings.ts';

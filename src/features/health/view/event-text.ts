@@ -1,11 +1,11 @@
-/** An event in a few words. */
+/** Formats a health event as a short localized text. */
 
 import type { HealthEvent } from '../contract.ts';
 import { formatValue } from '../core/units.ts';
 import { shortName, wordConfidence, wordFinding } from './monitoring-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
-/** @param servers all of the ensemble */
+/** @param servers The addresses of all servers in the ensemble, which are needed to shorten server names. */
 export function eventText(event: HealthEvent, servers: readonly string[]): string {
   const { t, any } = useText();
   if (event.kind === 'job') return any(`jobs.kinds.${event.job}`) ?? event.job;

@@ -1,4 +1,4 @@
-/** Findings, events and problems of rules in the language in force. */
+/** Formats health findings and errors in alert rules in the current UI language. */
 
 import type { Confidence } from '../../../core/model/confidence.ts';
 import { isAddress, splitAddress } from '../../../core/model/server-names.ts';
@@ -8,7 +8,7 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 
 const { t, any } = useText();
 
-/** `zk-3` for `zk-3.orders.internal:2181`, where that tells it from the others. */
+/** Shortens `zk-3.orders.internal:2181` to `zk-3`, unless another server has the same short name. */
 export function shortName(server: string, all: readonly string[]): string {
   const short = (address: string): string => {
     const host = splitAddress(address)?.host ?? address;
@@ -17,7 +17,11 @@ export function shortName(server: string, all: readonly string[]): string {
   return all.some((other) => other !== server && short(other) === short(server)) ? server : short(server);
 }
 
-/** @param servers all of the ensemble */
+/**
+ * Returns the title, explanation and suggested action of a finding.
+ *
+ * @param servers The addresses of all servers in the ensemble, which are needed to shorten server names.
+ */
 export function wordFinding(finding: Parameters<typeof paramsOf>[0], servers: readonly string[]): FindingText {
   const params = paramsOf(finding, (server) => shortName(server, servers));
   const part = (name: keyof FindingText): string =>
@@ -27,12 +31,15 @@ export function wordFinding(finding: Parameters<typeof paramsOf>[0], servers: re
   return { title: part('title'), why: part('why'), next: part('next') };
 }
 
-/** The label after a statement in plain text, with a leading space. A confirmed statement has none. */
+/**
+ * Returns the confidence label to append to a plain-text statement, with a leading space. It is empty for a confirmed
+ * statement.
+ */
 export function wordConfidence(confidence: Confidence): string {
   return confidence === 'confirmed' ? '' : ` [${t(`common.confidence.${confidence}`)}]`;
 }
 
-/** What is wrong with a line of rules. */
+/** Returns the error message for an invalid line in the alert rules. */
 export function wordProblem({ line, expected }: RulesProblem): string {
   return t('health.rules.line', {
     line,

@@ -1,4 +1,4 @@
-/** Rules as the fields of their dialog, and back. Pure. */
+/** Converts alert rules to the form fields of their dialog, and back. */
 
 import { pathProblem } from '../../../core/model/zpath.ts';
 import { parseRules, type RulesProblem } from '../core/rules/rules-file.ts';
@@ -32,11 +32,11 @@ export function formOf({ settings, paths, probe, desktop, webhooks, commands }: 
 }
 
 export interface FormReading {
-  /** Of no use while a part is wrong. */
+  /** The parsed rules. They are valid only if `wrongPart` is null. */
   readonly rules: Rules;
   readonly problems: Readonly<Record<'paths' | 'webhooks' | 'commands', RulesProblem | undefined>>;
   readonly badProbePath: boolean;
-  /** The first part of the dialog that has a problem. */
+  /** The first dialog tab that contains an error, or null if the form is valid. */
   readonly wrongPart: 'limits' | 'paths' | 'receivers' | null;
 }
 
@@ -46,7 +46,7 @@ export function readForm(form: RulesForm): FormReading {
   const paths = parseRules(form.paths);
   const webhooks = listed('webhook', form.webhooks);
   const commands = listed('command', form.commands);
-  // Any other rule would be read here, and then dropped.
+  // Reject lines that are not path rules. Otherwise they would be parsed and then silently dropped.
   const stray = form.paths.split('\n').findIndex((line) => !/^\s*(?:$|#|(?:in|below)\b)/i.test(line));
   const problems = {
     paths: stray < 0 ? paths.problems[0] : { line: stray + 1, expected: 'demand' as const },

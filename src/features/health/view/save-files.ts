@@ -1,4 +1,4 @@
-/** Hands text and the chart over as files. */
+/** Saves text and the health chart as files. */
 
 import { saveAsFile } from '../../../app/view/components/node/files.ts';
 
@@ -20,7 +20,7 @@ const CAPTION = 28;
 
 export const saveText = (name: string, text: string): void => saveAsFile(name, new TextEncoder().encode(text));
 
-/** As PNG, in the colours that it has on screen. */
+/** Saves the chart as a PNG file, with the colours that it has on the screen. */
 export async function savePicture(name: string, caption: string, chart: SVGSVGElement): Promise<void> {
   const copy = chart.cloneNode(true) as SVGSVGElement;
   const copies = copy.querySelectorAll('*');

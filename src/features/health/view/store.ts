@@ -1,4 +1,7 @@
-/** The alarms and the last check-up of each open connection; tells of new alarms in the window and on the desktop. */
+/**
+ * Holds the alerts and the latest health check report of each open connection. New alerts are shown as toasts or
+ * desktop notifications.
+ */
 
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
@@ -14,7 +17,7 @@ import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
-/** A page that is served without TLS to another machine has none. */
+/** Returns `denied` if the Notification API is missing, as on a page that is served to another machine without TLS. */
 export const notificationPermission = (): NotificationPermission =>
   'Notification' in globalThis ? Notification.permission : 'denied';
 
@@ -44,7 +47,7 @@ function announce({ connectionId, desktop, news: { state, alarm } }: EventPayloa
   }
 }
 
-/** Each of its calls may throw ApiError. */
+/** Every action that calls the backend can throw ApiError. */
 export const useMonitoringStore = defineStore('monitoring', () => {
   const states = shallowReactive(new Map<string, MonitorState>());
   const checkups = shallowReactive(new Map<string, Checkup>());

@@ -1,4 +1,4 @@
-/** The span of time that is looked at, read anew with each reading while it is on screen. */
+/** Loads the metrics for the selected time range, and reloads them after each new sample while the view is visible. */
 
 import { ref, shallowRef, watch } from 'vue';
 import type { HealthSpan } from '../contract.ts';
@@ -10,7 +10,7 @@ import { useMonitoringStore } from './store.ts';
 import { useOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
 
 export const SPANS = { hour: HOUR, hours: 6 * HOUR, day: DAY, week: 7 * DAY, month: THIN_KEPT_MS };
-/** About one for every two pixels. */
+/** This gives about one point for every two pixels. */
 const POINTS_MAX = 360;
 const ZOOM_LEAST_MS = 20 * SECOND;
 
@@ -31,7 +31,7 @@ export function useSpan(connectionId: string) {
   async function read(): Promise<void> {
     const mine = ++readings;
     if (monitoring.of(connectionId) === undefined) await monitoring.read(connectionId);
-    // By the clock of the host, which may run elsewhere.
+    // Use the backend's clock, because the backend may run on another machine.
     const toMs = zoom.value?.[1] ?? monitoring.of(connectionId)?.atMs ?? Date.now();
     const fromMs = Math.min(zoom.value?.[0] ?? toMs - SPANS[chosen.value], toMs - ZOOM_LEAST_MS);
     const earlier = (byMs: number): Promise<HealthSpan> =>

@@ -1,4 +1,6 @@
-/** The Health view. */
+/**
+ * Messages for the Health view. The English messages that the CLI also prints are imported from the monitoring code.
+ */
 
 import type { monitoring as en } from './en.ts';
 import type { Same } from '../../../app/view/i18n/same.ts';

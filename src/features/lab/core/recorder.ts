@@ -1,14 +1,15 @@
 /**
- * Writes down what is done by hand. Switches name servers by their numbers, and another run has another leader: so the
- * script calls them by the roles that they had. Must hold: a replay does the same to the same roles, or fails.
+ * Records the user's manual actions as a Lab script. Buttons identify servers by id, but another run may elect another
+ * leader, so the script names servers by their roles. A replay must either apply the same actions to the same roles, or
+ * fail.
  */
 
 import { FOLDER_LINE, WRITES_FOLDER } from './by-hand.ts';
 import { leaderOf, reachesQuorum, type Standing } from './standing.ts';
 
-/** The words of a switch's line that are servers, also those of a group. */
+/** Matches the server ids in a command, including the ids in a comma-separated group. */
 const SERVERS = /(?<=[ ,])\d+(?=[ ,]|$)/g;
-/** Letters, since a digit would be read as the number of a server. */
+/** The suffix is a letter, because a digit would be mistaken for a server id. */
 const nth = (word: string, count: number): string => `${word}${'ABCDEFGHIJKLMNOPQRSTUVWXYZ'[count] ?? `-${count + 1}`}`;
 
 function headOf({ servers }: Standing): string {
@@ -18,21 +19,21 @@ function headOf({ servers }: Standing): string {
 
 export class Recorder {
   readonly #names = new Map<number, string>();
-  /** Who led when the script last made sure of a server's role. */
+  /** For each server, the id of the leader when the script last checked that server's role. */
   readonly #sureUnder = new Map<number, number | undefined>();
-  /** The script's names of the switches' clients. */
+  /** Maps each client that a button created to its name in the script. */
   readonly #writers = new Map<string, string>();
   #given: string[] = [];
 
   /**
-   * The script with more lines.
+   * Returns the script with the given lines appended. The third argument holds the Lab's state before and after the
+   * lines ran.
    *
-   * @param lines as they were run, with numbers
-   * @param stage before and after them
-   * @param seconds since the last ones
+   * @param lines The commands as they were run, with numeric server ids.
+   * @param seconds The time since the previous commands.
    */
   add(script: string, lines: string, [before, after]: readonly [Standing, Standing], seconds = 0): string {
-    // It was emptied, or another one was opened.
+    // The user has cleared the script or opened another one.
     if (script.trim() === '' || !this.#given.every((name) => script.includes(` as ${name}`))) this.#forget();
     const written = [
       script.trimEnd() || headOf(before),
@@ -56,7 +57,10 @@ export class Recorder {
     return name;
   }
 
-  /** Names all at once, in the order of their numbers: that order decides elections, and `name follower` keeps it. */
+  /**
+   * Names all serving servers at the same time, in id order. Server ids break ties in elections, and `name follower`
+   * preserves their order.
+   */
   #cast(stage: Standing): string[] {
     const leader = leaderOf(stage.servers);
     const serving = stage.servers.filter(({ role }) => role === 'follower' || role === 'observer');
@@ -65,7 +69,10 @@ export class Recorder {
       .map(({ id, role }) => `name ${role} as ${this.#name(id, role, stage)}`);
   }
 
-  /** After an election, which may go otherwise in a replay: the new leader gets a name of its own, and a follower has to be one. */
+  /**
+   * Returns the `expect` lines needed after an election, which may have another result in a replay. The new leader gets
+   * a new name, and a follower is checked to be a follower.
+   */
   #makeSure(id: number, stage: Standing): string[] {
     const leader = leaderOf(stage.servers)?.id;
     const name = this.#names.get(id);
@@ -96,7 +103,8 @@ export class Recorder {
     const server = this.#names.get(Number(through)) ?? through;
     const client = this.#writers.get(writer) ?? nth('writer', this.#writers.size);
     const comes = line.startsWith('client ');
-    // The stage may have had both before this script began.
+    // The writer client and the parent znode may have been created before the recording started, so the script has to
+    // create them.
     const needed = [
       ...(comes || this.#writers.has(writer) ? [] : [`client ${client} on ${server} &`]),
       ...(comes || `${script}\n${line}`.includes(FOLDER_LINE) ? [] : [`${client} ${FOLDER_LINE}`]),

@@ -1,4 +1,7 @@
-/** What roles and cut lines mean together: a server that is cut off goes on calling itself what it was for a while. */
+/**
+ * Derives the state of the Lab's ensemble from server roles and network links. Roles alone are not enough, because an
+ * isolated server keeps reporting its old role for a while.
+ */
 
 import { counterOf, epochOf } from '../../../core/model/zxid.ts';
 
@@ -19,35 +22,41 @@ export interface Standing {
 const isCut = ({ lines }: Standing, one: number, other: number): boolean =>
   lines.some(({ a, b, cut }) => cut && [a, b].every((end) => Number(end) === one || Number(end) === other));
 
-/** Of two that say so, the one of the later epoch. */
+/** Returns the leader. If two servers claim to lead, returns the one with the higher epoch. */
 export function leaderOf<S extends Server>(servers: readonly S[]): S | undefined {
   return servers.filter(({ role }) => role === 'leader').sort((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0))[0];
 }
 
-/** Whether more than half of those that vote serve, and have a line to it. */
+/** Whether more than half of the voters are serving and have a working link to the leader. */
 export function reachesQuorum(standing: Standing, leader: number): boolean {
   const voters = standing.servers.filter(({ observer }) => !observer);
   return voters.filter(({ id, role }) => role !== 'looking' && !isCut(standing, id, leader)).length * 2 > voters.length;
 }
 
-/** Whether it has no line to any other that votes. */
+/** Whether the server's links to all other voters are cut. */
 export function isCutOff(standing: Standing, server: number): boolean {
   return standing.servers.every(({ id, observer }) => id === server || observer || isCut(standing, id, server));
 }
 
-/** How many transactions it was seen to lack; 0 also where the zxids do not tell, as across epochs. */
+/**
+ * Returns how many transactions the server lags behind the leader. Returns 0 if the zxids cannot be compared, for
+ * example across epochs.
+ */
 export function behindBy({ servers }: Standing, { zxid }: Server): number {
   const ahead = leaderOf(servers)?.zxid ?? null;
   return zxid === null || ahead === null || epochOf(zxid) !== epochOf(ahead) ? 0 : Math.max(0, Number(ahead - zxid));
 }
 
-/** Whether it only looks behind: until the first write of an epoch, the leader's zxid alone is of that epoch. */
+/**
+ * Whether the server only appears to lag. Until the first write of a new epoch, only the leader's zxid carries that
+ * epoch.
+ */
 export function awaitsFirstWrite({ servers }: Standing, { zxid, epoch }: Server): boolean {
   const ahead = leaderOf(servers)?.zxid ?? null;
   return ahead !== null && counterOf(ahead) === 0 && epoch === epochOf(ahead) && zxid !== ahead;
 }
 
-/** What keeps a quorum from forming; null where it is a matter of time. */
+/** Returns the reason why no quorum can form, or null if one will form eventually. */
 export function obstacleOf(standing: Standing): 'tooFew' | 'unreached' | null {
   const voters = standing.servers.filter(({ observer }) => !observer);
   const running = voters.filter(({ state }) => state === 'running');
@@ -57,7 +66,7 @@ export function obstacleOf(standing: Standing): 'tooFew' | 'unreached' | null {
     : 'unreached';
 }
 
-/** The lines of a script that undo every fault. */
+/** Returns a script that undoes all injected faults. */
 export function mendingScript({ servers, lines }: Standing): string {
   const starts = servers
     .filter(({ state }) => state !== 'running')

@@ -1,4 +1,7 @@
-/** The faults of the lines between servers and clients. A party is a server's number as text, or a name. */
+/**
+ * Tracks the faults injected into the network links between servers and clients. An endpoint is a server id as a
+ * string, or the name of a client.
+ */
 
 import type { StageLine } from '../contract.ts';
 import type { LineFault } from './stage-ports.ts';
@@ -23,7 +26,7 @@ export class Lines {
     return this.#faults.get(keyOf(a, b)) ?? WHOLE;
   }
 
-  /** Changes every line from one of `these` to one of `those`, all at one moment. */
+  /** Applies a fault to every link between `sources` and `targets`, all at the same instant. */
   change(these: readonly string[], those: readonly string[], fault: Partial<LineFault>): void {
     for (const a of these) {
       for (const b of those.filter((each) => each !== a)) {
@@ -35,7 +38,7 @@ export class Lines {
     this.#changed();
   }
 
-  /** Those of one party, or all. */
+  /** Removes the faults from all links of one endpoint, or from all links if none is given. */
   heal(party?: string): void {
     for (const [key, { a, b }] of this.#faults)
       if (party === undefined || a === party || b === party) this.#faults.delete(key);

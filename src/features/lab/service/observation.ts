@@ -1,4 +1,7 @@
-/** What is known of the servers on a stage: their events where they give them, and what they answer to `srvr` and `cons`. */
+/**
+ * Tracks the state of the servers in a lab session, from their event streams where available and from their replies to
+ * `srvr` and `cons`.
+ */
 
 import type { LabServer } from '../../local-ensemble/contract.ts';
 import type { StageServer } from '../contract.ts';
@@ -16,7 +19,7 @@ const ASK_WITHIN_MS = 2_000;
 
 export interface ObservationParts {
   readonly servers: () => readonly LabServer[];
-  /** Whether the servers give events. */
+  /** Returns whether the servers stream their events, which only the embedded server does. */
   readonly streams: () => boolean;
   readonly askServer: AskServer;
   readonly lines: Lines;
@@ -30,7 +33,7 @@ function readEvent(line: string): LabEvent | null {
       ? (event as LabEvent)
       : null;
   } catch {
-    // The last line of a server that was killed.
+    // The last line from a killed server may be incomplete.
     return null;
   }
 }
@@ -66,19 +69,19 @@ export class Observation {
     return this.#events.slice(this.#events.findLastIndex((event) => event.seq <= seq) + 1);
   }
 
-  /** Something that the lab did or saw just now. */
+  /** Records an event that the Lab itself has just caused or observed. */
   note(event: OutsideEvent, server = 0): void {
     if (event.kind === 'action') this.#noticeCrashes();
     this.#add({ at: this.#parts.now(), server, ...event, seq: 0 });
   }
 
-  /** A server is about to be started. */
+  /** Discards what is known about a server, before it is started again. */
   forget(id: number): void {
     this.#seen.delete(id);
     this.#crashed.delete(id);
   }
 
-  /** A line of a server's stream. */
+  /** Handles one line of a server's event stream. */
   hear(line: string): void {
     const event = readEvent(line);
     if (event === null) return;
@@ -89,7 +92,7 @@ export class Observation {
     this.#add(cut ? { ...event, cut } : event);
   }
 
-  /** Asks every server that runs; one that does not answer stays as it was seen. */
+  /** Polls every running server. A server that does not reply keeps its last known state. */
   async ask(): Promise<void> {
     this.#noticeCrashes();
     await Promise.all(
@@ -113,12 +116,12 @@ export class Observation {
     this.#see(id, { zxid: zxid ?? before.zxid, sessions: cons.match(/(?<=sid=)0x[\da-f]+/g) ?? [] });
     if (this.#parts.streams()) return;
     const role = mode === 'leader' || mode === 'follower' || mode === 'observer' ? mode : 'looking';
-    // A follower's zxid is of the old epoch until something is written.
+    // Take the epoch only from the leader, because a follower's zxid has the old epoch until the next write.
     this.#see(id, { role, epoch: role === 'leader' && zxid !== null ? epochOf(zxid) : null });
     if (role !== before.role) this.note({ kind: 'role', role }, id);
   }
 
-  /** A server that crashes sends no event of it. */
+  /** Records an event for each server that has newly crashed, because a crashing server cannot send one itself. */
   #noticeCrashes(): void {
     for (const server of this.#parts
       .servers()

@@ -1,4 +1,4 @@
-/** A stage as it was before anybody broke it, and the place of the walkthroughs in its tree. */
+/** Resets a lab session to a healthy state, and prepares the znode under which walkthroughs write. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { encodeUtf8 } from '../../../core/base/text.ts';
@@ -9,7 +9,7 @@ import { joinPath } from '../../../core/model/zpath.ts';
 import { unlessMissing, valueText } from './stage-client.ts';
 import { stepFailed, type Stage } from './stage.ts';
 
-/** By this value the node is known to be nobody else's. */
+/** This value marks the root znode as created by the Lab, so that it is safe to delete. */
 const MARK = 'Made by a walkthrough of the lab, and deleted with all below it when that ends.';
 
 async function deleteAll(session: ZooKeeper, path: string, signal: CancelSignal): Promise<void> {
@@ -34,7 +34,12 @@ async function clearRoot(session: ZooKeeper, anew: boolean, signal: CancelSignal
   }
 }
 
-/** Heals, starts every server, and ends the lab's clients. @param walkthrough one begins @throws ZooError */
+/**
+ * Heals all links, starts every server, and closes the Lab's clients.
+ *
+ * @param walkthrough Whether a walkthrough is about to start.
+ * @throws ZooError if the ensemble does not recover.
+ */
 export async function resetStage(stage: Stage, walkthrough: boolean, signal: CancelSignal): Promise<void> {
   const {
     lines,

@@ -1,4 +1,4 @@
-/** Runs the steps of a script on a stage, one after the other, up to the first that fails. */
+/** Runs the steps of a lab script in order, and stops at the first one that fails. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { HEAD_FORMS, type FormName, type Step } from '../core/script/forms.ts';
@@ -16,7 +16,7 @@ export interface StepResult {
   readonly text: string;
   readonly ok: boolean;
   readonly ms: number;
-  /** Whom a role meant, an answer, or why it failed. */
+  /** Extra detail for the report: the server that a role resolved to, a reply, or the reason for a failure. */
   readonly note: string;
 }
 
@@ -30,9 +30,9 @@ const STEPS: Readonly<Record<RunForm, RunStep>> = {
 };
 
 /**
- * The result of each step as it ends. The lines that say what ensemble is to be made are passed over.
+ * Yields the result of each step when it finishes. The header lines that describe the ensemble are skipped.
  *
- * @throws UsageError BadLabScript before anything runs; CancelledError
+ * @throws UsageError (BadLabScript) before any step runs, or CancelledError.
  */
 export async function* runScript(
   stage: Stage,

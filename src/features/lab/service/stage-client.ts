@@ -1,4 +1,7 @@
-/** A client of the lab's own: it does what a script says, and says every answer, watch event and change of its session. */
+/**
+ * A client that a lab script controls. It sends the script's requests, and prints every reply, watch event and session
+ * state change.
+ */
 
 import type { Random } from '../../../core/base/random.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -12,16 +15,16 @@ import { joinPath } from '../../../core/model/zpath.ts';
 import { takeLock } from '../../../core/recipes/client/lock.ts';
 import type { Held } from '../../../core/recipes/client/place.ts';
 
-/** A node's value as scripts compare it. */
+/** Converts a znode's value to the text that scripts compare with. */
 export const valueText = (data: Uint8Array | null): string => (data === null ? '' : decodeUtf8(data));
 
-/** null in the place of NoNode. */
+/** A catch handler that returns null for NoNode and rethrows any other error. */
 export function unlessMissing(error: unknown): null {
   if (error instanceof KeeperError && error.code === 'NoNode') return null;
   throw error;
 }
 
-/** Events are said as the session hears them, whichever watcher they are for. */
+/** This watcher does nothing, because all watch events are printed by a listener on the session. */
 const WATCHER: Watcher = () => undefined;
 
 function modeOf(flags: readonly string[]): CreateMode {
@@ -47,12 +50,17 @@ export class StageClient {
     });
   }
 
-  /** Whether a request of its is not answered yet. */
+  /** Whether any request of this client is still waiting for its reply. */
   get waits(): boolean {
     return this.#unanswered > 0;
   }
 
-  /** Makes one request. @returns its answer @throws ZooError, after saying its code */
+  /**
+   * Sends the request of one step.
+   *
+   * @returns The reply as text.
+   * @throws ZooError, after printing its code.
+   */
   async request(step: Step, signal?: CancelSignal): Promise<string> {
     const verb = step.choice === '' ? step.form : step.choice;
     this.#unanswered++;
@@ -96,7 +104,9 @@ export class StageClient {
     await held.release();
   }
 
-  /** The queue of ZooKeeper's recipes: the first child is his who deletes it. */
+  /**
+   * Takes an entry as in ZooKeeper's queue recipe: the first child belongs to the client that succeeds in deleting it.
+   */
   async #take(path: string, signal: CancelSignal | undefined): Promise<string> {
     for (const name of [...(await this.session.getChildren(path, { signal })).children].sort()) {
       try {

@@ -1,13 +1,13 @@
-/** What the stage needs of the outside world. */
+/** The interfaces through which a lab session uses the network, processes and files. */
 
-/** What is wrong with a line, in both directions. */
+/** The faults injected into a network link. They apply in both directions. */
 export interface LineFault {
   readonly cut: boolean;
   readonly delayMs: number;
   readonly lossPercent: number;
 }
 
-/** Where a connection goes on 127.0.0.1, and how its line is at each moment. */
+/** The port on 127.0.0.1 that a proxied connection goes to, and a function that returns the link's current fault. */
 export interface Route {
   readonly port: number;
   readonly fault: () => LineFault;
@@ -19,46 +19,62 @@ export interface StagePort {
 }
 
 export interface ForwardedPort extends StagePort {
-  /** Whether a connection through it is open at both ends, and the server has answered on it. */
+  /** Returns whether a connection through this port is open at both ends and has received a reply from the server. */
   inUse(): boolean;
 }
 
 export interface StageNetwork {
-  /** Takes the streams of servers. */
+  /** Opens the port to which the servers send their event streams. */
   events(onLine: (line: string) => void): Promise<StagePort>;
-  /** A SOCKS proxy for one server. @param routeTo null refuses */
+  /**
+   * Opens a SOCKS proxy for one server's connections to its peers.
+   *
+   * @param routeTo Returns the target for a requested port, or null to refuse the connection.
+   */
   socks(routeTo: (port: number) => Route | null): Promise<StagePort>;
-  /** A port for one client that stands for one server's. */
+  /** Opens a port that forwards one client's connections to one server. */
   forward(route: () => Route): Promise<ForwardedPort>;
-  /** A fault is another now. */
+  /** Notifies the proxies that a link's fault has changed. */
   changed(): void;
   close(): void;
 }
 
-/** Those that take a directory throw UsageError LocalServerFailed. */
+/**
+ * The operating system services of a lab session. The methods that take a directory throw UsageError
+ * (LocalServerFailed).
+ */
 export interface StageMachine {
-  /** Windows has no signal that pauses a process. */
+  /** Whether processes can be paused. Windows has no signal for that. */
   readonly canPause: boolean;
-  /** The clock by which servers stamp their events. */
+  /** Returns the same high-resolution clock that the servers use to timestamp their events. */
   fineClock(): () => number;
   openNetwork(): StageNetwork;
-  /** Whose each quorum and election port is. */
+  /** Maps each quorum and election port to the id of its server. */
   peerPorts(dir: string): Promise<ReadonlyMap<number, number>>;
-  /** @returns its id */
+  /**
+   * Adds a server to the ensemble's files.
+   *
+   * @returns The id of the new server.
+   */
   addServer(dir: string, observer: boolean): Promise<number>;
-  /** With its data. */
+  /** Removes a server from the ensemble's files, and deletes its data. */
   removeServer(dir: string, id: number): Promise<void>;
 }
 
-/** A program of a person's that a script has started. */
+/** A user's program that a lab script has started. */
 export interface Program {
-  /** Its exit code or signal; null while it runs. */
+  /** The exit code or signal name, or null while the program is running. */
   readonly exit: number | string | null;
-  /** To it and all that it has started. */
+  /** Sends a signal to the program and all its child processes. */
   signal(what: 'kill' | 'stop' | 'pause' | 'resume'): void;
 }
 
-/** @param onLine for each line that it prints @throws UsageError when it cannot be started */
+/**
+ * Starts a user's program.
+ *
+ * @param onLine Called for each line that the program prints.
+ * @throws UsageError if the program cannot be started.
+ */
 export type StartProgram = (
   argv: readonly string[],
   connectString: string,

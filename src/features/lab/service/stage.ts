@@ -1,6 +1,6 @@
 /**
- * A local ensemble on the lab's stage: its servers behind the proxy, the lines between them, and the clients and
- * programs of scripts. It holds them; `run-script.ts` says what is done with them.
+ * A lab session: a local ensemble whose servers run behind a fault-injecting proxy. It holds the servers, the links
+ * between them, and the clients and programs that scripts start.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -21,7 +21,7 @@ import type { StageClient } from './stage-client.ts';
 import type { ForwardedPort, Program, StageMachine, StageNetwork, StagePort, StartProgram } from './stage-ports.ts';
 import type { Transcript } from './transcript.ts';
 
-/** How long a step waits, unless it says. */
+/** How long a step waits if the script gives no timeout. */
 export const WITHIN_MS = 30_000;
 const LOOK_MS = 40;
 const ASK_MS = 400;
@@ -44,11 +44,11 @@ export interface StageParts extends ClientParts {
   readonly engine: () => EngineName;
   readonly machine: StageMachine;
   readonly askServer: AskServer;
-  /** Left out: scripts start no programs. */
+  /** If undefined, scripts cannot start programs. */
   readonly startProgram?: StartProgram;
 }
 
-/** A client or a program, with a line of its own to each server. */
+/** A client or program started by a script. It has its own network link to each server. */
 export interface Actor {
   readonly transcript: Transcript;
   readonly ports: ReadonlyMap<number, ForwardedPort>;
@@ -56,7 +56,7 @@ export interface Actor {
   program?: Program;
 }
 
-/** The error of a step that did not go as the script says. */
+/** Creates the error for a step that did not have the result that the script expects. */
 export const stepFailed = (why: string): UsageError => new UsageError('LabStepFailed', why);
 
 export class Stage {
@@ -64,12 +64,12 @@ export class Stage {
   readonly lines: Lines;
   readonly seen: Observation;
   readonly actors = new Map<string, Actor>();
-  /** What scripts have called servers. */
+  /** Maps the names that scripts have given to servers to the server ids. */
   readonly names = new Map<string, number>();
-  /** The names of the clients, by session. */
+  /** Maps session ids to client names. */
   readonly sessions = new Map<string, string>();
   doing: string | null = null;
-  /** The servers that were there when the walkthrough began; null outside of one. */
+  /** The ids of the servers that existed when the current walkthrough started, or null if none is running. */
   beforeWalkthrough: readonly number[] | null = null;
   readonly #network: StageNetwork;
   readonly #proxies = new Map<number, StagePort>();
@@ -122,14 +122,14 @@ export class Stage {
     return leaderOf(this.seen.servers);
   }
 
-  /** `server 1 is killed, server 2 follows, server 3 leads` */
+  /** Describes all servers for error messages, as in `server 1 is killed, server 2 follows, server 3 leads`. */
   get standing(): string {
     return this.seen.servers
       .map(({ id, state, role }) => `server ${id} ${STANDING[state === 'running' ? role : state]}`)
       .join(', ');
   }
 
-  /** What a server that is about to start is to be told. */
+  /** Returns the proxy port and event port for a server that is about to start, and opens them if necessary. */
   async portsFor(id: number): Promise<{ readonly proxy: number; readonly events: number }> {
     this.seen.forget(id);
     this.#peerPorts = await this.parts.machine.peerPorts(this.parts.dir);
@@ -144,7 +144,7 @@ export class Stage {
     return { proxy: proxy.port, events: (await this.#eventPort).port };
   }
 
-  /** A port through which an actor reaches a server. */
+  /** Opens a port through which the named client or program reaches a server. */
   lineTo(name: string, { id, clientPort }: StageServer): Promise<ForwardedPort> {
     const fault = () => this.lines.between(name, String(id));
     return this.#network.forward(() => ({
@@ -153,7 +153,12 @@ export class Stage {
     }));
   }
 
-  /** Looks until there is something. @param why says what is so instead @throws UsageError LabStepFailed; CancelledError */
+  /**
+   * Polls `check` until it returns something other than undefined or false.
+   *
+   * @param describeFailure Describes the actual state for the timeout error.
+   * @throws UsageError (LabStepFailed) on timeout, or CancelledError.
+   */
   async until<T>(
     look: () => T | undefined | false | Promise<T | false>,
     why: () => string,
@@ -170,7 +175,10 @@ export class Stage {
     }
   }
 
-  /** The server that a word of a script means now; a role and a connection are waited for. Of several with a role: the first without a name. */
+  /**
+   * Resolves a script's reference to a server: an id, a name, a role, or the server of a client. It waits for the role
+   * or connection to exist. If several servers have the role, the first unnamed one is chosen.
+   */
   async server(who: string, signal: CancelSignal, except: readonly string[] = []): Promise<StageServer> {
     const guest = guestOf(who);
     if (guest !== undefined) return this.#serverOf(guest, signal);
@@ -188,7 +196,7 @@ export class Stage {
     return found;
   }
 
-  /** Waits until one leads and every server that runs serves. */
+  /** Waits until there is exactly one leader and no running server is still in an election. */
   async settled(signal: CancelSignal): Promise<void> {
     const roles = (): string[] => this.seen.servers.filter(({ state }) => state === 'running').map(({ role }) => role);
     await this.until(
@@ -199,7 +207,7 @@ export class Stage {
     );
   }
 
-  /** Work with a session that goes past the proxy. */
+  /** Runs `work` with a temporary session that bypasses the proxy. */
   async withSession<T>(work: (session: ZooKeeper) => Promise<T>): Promise<T> {
     const {
       leader,
@@ -218,13 +226,13 @@ export class Stage {
     }
   }
 
-  /** Closes a session, or leaves it to expire where nobody answers. */
+  /** Closes a session, or abandons it to expire if no server replies in time. */
   async goodbye(session: ZooKeeper): Promise<void> {
     await withTimeout(this.parts.ports.clock, GOODBYE_MS, undefined, () => session.close(), undefined);
     session.abandon();
   }
 
-  /** Ends actors; all, unless they are named. */
+  /** Terminates the named clients and programs, or all of them by default. */
   async dismiss(names: readonly string[] = [...this.actors.keys()]): Promise<void> {
     await Promise.all(
       names.map(async (name) => {
@@ -248,7 +256,7 @@ export class Stage {
     for (const [name, named] of this.names) if (named === id) this.names.delete(name);
   }
 
-  /** Takes away the observer that a walkthrough has added, and no server of the person's own. */
+  /** Removes the observer that a walkthrough added. A server that the user added is never removed. */
   async dismissGuest(): Promise<void> {
     const guest = this.seen.servers.find(({ id, observer }) => observer && id === this.names.get(WALKTHROUGH_GUEST));
     if (guest === undefined || this.beforeWalkthrough === null || this.beforeWalkthrough.includes(guest.id)) return;
@@ -256,7 +264,7 @@ export class Stage {
     await this.takeAway(guest.id);
   }
 
-  /** Ends actors, servers and the proxy. */
+  /** Stops the clients, programs, servers and the proxy. */
   async close(): Promise<void> {
     this.#over.cancel();
     await this.dismiss();
@@ -265,7 +273,10 @@ export class Stage {
     await this.dismissGuest();
   }
 
-  /** By the proxy, so it is known of any program and on either engine. */
+  /**
+   * Finds the server that a client or program is connected to. The proxy provides this, so it works for any program and
+   * for both server engines.
+   */
   async #serverOf(name: string, signal: CancelSignal): Promise<StageServer> {
     const actor = this.actors.get(name);
     if (actor === undefined) throw stepFailed(`${name} is no client and no program`);

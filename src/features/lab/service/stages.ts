@@ -1,6 +1,6 @@
 /**
- * The stages of the app's local ensembles, and the handlers of `lab.*`.
- * Must hold: one thing at a time is done to a stage; no server is left behind a proxy that is gone.
+ * Manages the lab sessions of local ensembles and handles the `lab.*` calls. Operations on one lab session run one at a
+ * time, and no server keeps running after its proxy has closed.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -18,16 +18,19 @@ import { Stage, stepFailed, type StageParts } from './stage.ts';
 
 type StageHandlers = HandlersOf<Extract<CommandName, `lab.${string}`>>;
 
-/** What the keeper of the local ensembles does for their stages. */
+/** The operations that the Lab needs from the service that manages local ensembles. */
 export interface StageKeeper {
   partsOf(labId: string): Promise<StageParts>;
   start(labId: string): Promise<unknown>;
   stop(labId: string): Promise<unknown>;
-  /** Its servers may be others now. */
+  /** Reports that servers may have been added or removed. */
   changed(labId: string): Promise<void>;
 }
 
-/** `name follower` takes one without a name: so a script that names servers is rid of the earlier names that it does not count on. */
+/**
+ * `name follower` picks an unnamed server. So if a script names servers, release the names from earlier scripts that it
+ * does not rely on.
+ */
 function forgetNames({ names }: Stage, steps: readonly Step[]): void {
   if (!steps.some(({ form }) => form === 'name')) return;
   for (const name of names.keys()) {
@@ -70,13 +73,20 @@ export class Stages implements EnsembleController {
     return this.#open.has(labId);
   }
 
-  /** How servers on a stage are started otherwise: they cannot outlive its proxy. */
+  /**
+   * Returns the start options for the servers of a lab session. They must not outlive the app, because they depend on
+   * its proxy.
+   */
   how(labId: string): Partial<LocalServerStart> {
     const stage = this.#open.get(labId);
     return stage === undefined ? {} : { stays: false, staged: (id) => stage.portsFor(id) };
   }
 
-  /** Ends its scripts and stops its servers. @returns whether there was a stage */
+  /**
+   * Cancels the running scripts of a lab session and stops its servers.
+   *
+   * @returns Whether a lab session was open.
+   */
   async close(labId: string): Promise<boolean> {
     const work = [...(this.#work.get(labId) ?? [])];
     for (const [, cancel] of work) cancel();
@@ -113,7 +123,7 @@ export class Stages implements EnsembleController {
       }
     } finally {
       this.#steps.delete(labId);
-      // A walkthrough's observer is not worth a change of the saved connection.
+      // The observer that a walkthrough adds is temporary, so do not update the saved connection during a walkthrough.
       if (stage.beforeWalkthrough === null) await this.#keeper.changed(labId);
     }
   }

@@ -1,4 +1,7 @@
-/** What a client or a program has said, as far as scripts ask for it. */
+/**
+ * Records the output of a lab client or program, so that scripts can check it. Each injected fault or repair starts a
+ * new section.
+ */
 
 const LINES_KEPT = 50_000;
 
@@ -11,15 +14,18 @@ export class Transcript {
   readonly #now: () => number;
   #lines: Said[] = [];
   #heard = 0;
-  /** The first line since the last switch. */
+  /** The index of the first line of the current section. */
   #switched = 0;
   #since: { readonly atMs: number; readonly isSwitch: boolean };
-  /** Of texts that a script will ask for: how often they stood in lines that are kept no more. */
+  /** For each text that the script will check, the number of discarded lines that contained it. */
   readonly #earlier = new Map<string, number>();
-  /** The first and the last of those lines since the last switch. */
+  /** For each such text, the first and last discarded line of the current section that contained it. */
   readonly #gone = new Map<string, readonly Said[]>();
 
-  /** @param asked the texts of `never said`, `once said` and `does not say` @param now monotonic, in ms */
+  /**
+   * @param expectedTexts The texts in the script's `never said`, `once said` and `does not say` steps.
+   * @param now A monotonic clock, in milliseconds.
+   */
   constructor(asked: readonly string[], now: () => number) {
     for (const text of asked) this.#earlier.set(text, 0);
     this.#now = now;
@@ -30,7 +36,10 @@ export class Transcript {
     return this.#lines.at(-1)?.text;
   }
 
-  /** The last switch, or else its own beginning. */
+  /**
+   * The start of the current section. `isSwitch` is false if no fault or repair has happened since the transcript
+   * began.
+   */
   get since(): { readonly atMs: number; readonly isSwitch: boolean } {
     return this.#since;
   }
@@ -48,20 +57,23 @@ export class Transcript {
     this.#switched = Math.max(0, this.#switched - LINES_KEPT);
   }
 
-  /** Whether a line after the one that was found last has the text. */
+  /** Looks for the text in the lines after the previous match, and moves the cursor past the line if it is found. */
   hear(text: string): boolean {
     const at = this.#lines.findIndex((line, index) => index >= this.#heard && line.text.includes(text));
     if (at >= 0) this.#heard = at + 1;
     return at >= 0;
   }
 
-  /** The first line with the text since the last switch, and not before `fromMs`; whether `hear` has found it or not. */
+  /**
+   * Returns the first line of the current section that contains the text and is not older than `fromMs`. It ignores the
+   * cursor of `matchNext`.
+   */
   find(text: string, fromMs = -Infinity): Said | undefined {
     const fits = (said: Said): boolean => said.atMs >= fromMs && said.text.includes(text);
     return this.#gone.get(text)?.find(fits) ?? this.#lines.find((said, index) => index >= this.#switched && fits(said));
   }
 
-  /** What was said so far is not found any more: it is no reaction to what comes now. */
+  /** Starts a new section. Earlier lines no longer match, because they cannot be a reaction to the next action. */
   skip(): void {
     this.#heard = this.#lines.length;
     this.#switched = this.#lines.length;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Words of the lab, each with what it means. */
+/** Lists the terms that the Lab uses, each with its definition. */
 import { computed } from 'vue';
 import type { Term } from '../core/walkthroughs/walkthrough.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The lab of the local ensemble that a connection leads to. */
+/** The Lab view for the local ensemble of a connection. */
 import { Scale } from '@lucide/vue';
 import { computed, watch } from 'vue';
 import { WALKTHROUGH_ROOT } from '../core/walkthroughs/walkthrough.ts';
@@ -29,7 +29,7 @@ async function showWalkthroughNodes(): Promise<void> {
   if (place !== null && !tree.model.isExpanded(place)) await tree.expand(place);
 }
 
-// The figures above the tree, and the tree itself, follow what the lab has done.
+// Refresh the tree and the statistics above it after each Lab action.
 watch(
   () => shown.value?.busy === 0 && connection.value?.state === 'connected',
   (atRest) => {

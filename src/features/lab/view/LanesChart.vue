@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Draws placed marks, and keeps the chosen one, or the newest, in sight. */
+/**
+ * Draws the Lab timeline with one lane for each server and client. It scrolls to the selected mark, or else to the
+ * newest one.
+ */
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue';
 import type { StageServer } from '../contract.ts';
 import { isServerLane, type Layout, type Placed } from '../core/timeline/layout.ts';
@@ -11,17 +14,17 @@ import { roleText } from './role-text.ts';
 const TOP = 32;
 const SERVER_LANE = 37;
 const CLIENT_LANE = 26;
-/** At the left edge the drawing fades over so many px. */
+/** The width of the area at the left edge in which the drawing fades out. */
 const FADE = 14;
 const STROKES = ['PROPOSAL', 'ACK', 'COMMIT', 'NOTIFICATION', 'message'] as const;
 const { layout, lanes, chosen, deciding, servers } = defineProps<{
   layout: Layout;
   lanes: readonly string[];
   chosen: Mark | undefined;
-  /** Kept in sight while none is chosen. */
+  /** The mark to scroll to while no mark is selected. */
   deciding: Mark | undefined;
   legend: boolean;
-  /** As they are at the chosen mark, or now. */
+  /** The server states at the selected mark, or the current states if no mark is selected. */
   servers: readonly Pick<StageServer, 'id' | 'state' | 'role'>[];
 }>();
 const emit = defineEmits<{ choose: [mark: Mark] }>();
@@ -38,10 +41,10 @@ const nameOf = (lane: string): string =>
 const tickText = (at: number): string => `${time(at)}.${String(Math.floor(at % 1_000)).padStart(3, '0')}`;
 const roles = computed(() => servers.filter(({ id }) => lanes.includes(String(id))));
 const scrolled = ref(0);
-/** A word that has partly scrolled out of sight would be read as another one. */
+/** Labels that are partly scrolled out of view are hidden, because a truncated word could be misread. */
 const isWhole = (x: number): boolean => x >= scrolled.value + FADE;
 
-/** On the side of its lane that its arrow does not cross. */
+/** Places a label on the side of its lane that the mark's arrow does not cross. */
 function labelY({ mark: { event, to = '' }, labelLane: lane }: Placed): number {
   if (lane === '') return 12;
   return yOf(lane) + (isServerLane(lane) && !(event.kind === 'sent' && yOf(to) < yOf(lane)) ? -8 : 14);

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The lanes with their controls, and the same in sentences. Pausing holds the picture, not the servers. */
+/**
+ * Shows the Lab timeline with its controls, and the same events as a text log. Pausing freezes the display, not the
+ * servers.
+ */
 import { ChevronLeft, ChevronRight, Pause, Play } from '@lucide/vue';
 import { computed, onBeforeMount, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
 import type { StageServer } from '../contract.ts';
@@ -24,7 +27,7 @@ import Menu from '../../../app/view/components/base/Menu.vue';
 import { saveAsFile } from '../../../app/view/components/node/files.ts';
 import LanesChart from './LanesChart.vue';
 
-/** Marks on each side of the chosen one, and sentences. */
+/** The number of marks that are drawn on each side of the selected mark. */
 const DRAWN = 150;
 const TOLD = 200;
 const {
@@ -34,14 +37,14 @@ const {
 } = defineProps<{
   events: readonly LabEvent[];
   names: Recording['sessions'];
-  /** Left out for a file. `session` is the window's. */
+  /** The live state, which is omitted for a saved recording. `session` is the ID of this window's ZooKeeper session. */
   live?:
     | ({ readonly servers: readonly StageServer[]; readonly session: string } & Pick<
         StageShown,
         'sceneAfter' | 'tried'
       >)
     | undefined;
-  /** The servers give no events. */
+  /** Whether the servers are observed only from outside, because they emit no protocol events. */
   outside: boolean;
 }>();
 const { t, language } = useText();
@@ -50,7 +53,7 @@ const reads = ref(false);
 const held = shallowRef<{ readonly events: readonly LabEvent[]; readonly seq: number } | null>(null);
 
 const source = computed(() => held.value?.events ?? events);
-// The state is new with each reading; its sessions only grow.
+// Every poll returns a new object, but sessions are only ever added. Reuse the old object while the count is unchanged.
 const own = computed<Recording['sessions']>((old) =>
   old !== undefined && Object.keys(old).length === Object.keys(names).length ? old : names,
 );
@@ -69,7 +72,7 @@ const index = computed(() => {
 });
 const chosen = computed(() => marks.value[index.value]);
 const sceneAfter = computed(() => live?.sceneAfter ?? 0);
-/** Earlier scenes are drawn for whoever goes back into them. */
+/** Marks from before the current scene are drawn only when the user has moved back to them. */
 const inScene = ({ event }: Mark): boolean =>
   event.seq > sceneAfter.value || (held.value?.seq ?? Infinity) <= sceneAfter.value;
 const drawn = computed(() => marks.value.slice(Math.max(0, index.value - DRAWN), index.value + DRAWN).filter(inScene));
@@ -98,7 +101,7 @@ const story = computed(() => {
 function choose(mark: Mark | undefined): void {
   if (mark !== undefined) held.value = { events: source.value, seq: mark.event.seq };
 }
-// A file opens at its last turn, and not at whatever its programs said after that.
+// Open a saved recording at its last key event, not at the program output that follows it.
 onBeforeMount(() => choose(live === undefined ? gist.value.at(-1) : undefined));
 const list = useTemplateRef<HTMLElement>('list');
 onMounted(() => list.value?.scrollTo({ top: list.value.querySelector<HTMLElement>('.chosen')?.offsetTop ?? 0 }));

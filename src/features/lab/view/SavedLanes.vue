@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The lanes of a file, in the place of the stage. */
+/** Shows the timeline of a saved recording instead of the live lab session. */
 import { computed } from 'vue';
 import type { ReadRecording } from '../core/timeline/events-file.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

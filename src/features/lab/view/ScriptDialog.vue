@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What was done by hand as a script, to be changed, run and kept. */
+/** Shows the user's manual actions as a script that can be edited, run and saved. */
 import { FORMS } from '../core/script/forms.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useStageStore } from './store.ts';
@@ -16,7 +16,7 @@ const stage = useStageStore().of(labId);
 const forms = Object.values(FORMS).join('\n');
 const save = (): void => saveAsFile('faults.lab', new TextEncoder().encode(stage.shown.script));
 
-/** Out of the way of the stage; back where there is a line to be put right. */
+/** Closes the dialog so that the servers are visible while the script runs. Reopens it if the script is invalid. */
 async function run(): Promise<void> {
   open.value = false;
   await stage.play();

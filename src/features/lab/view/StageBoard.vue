@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The servers as cards with their switches, the lines between them, and their clients. Every switch is a line of a script. */
+/**
+ * Shows the servers as cards with their controls and clients, and the network links between them. Each control emits
+ * one line of a Lab script.
+ */
 import { Scissors } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { StageServer, StageState } from '../contract.ts';
@@ -27,7 +30,7 @@ const { t } = useText();
 const app = useAppStore();
 const leaving = ref<number | null>(null);
 
-/** Arches over the cards, the shortest lowest. */
+/** The network links, drawn as arcs above the cards. Shorter arcs are drawn lower. */
 const arches = computed(() => {
   const { servers, lines } = state;
   const pairs = servers
@@ -77,7 +80,10 @@ function verbsOf(server: StageServer): ('kill' | 'pause' | 'resume' | 'start')[]
   return app.info?.platform === 'win32' ? ['kill'] : ['kill', 'pause'];
 }
 
-/** Of one that is on its own, and has more in its log than in its tree. The others' differ for milliseconds. */
+/**
+ * Returns the applied and logged zxids of an isolated or electing server whose log is ahead of its tree. On other
+ * servers, the two differ only for milliseconds.
+ */
 function unapplied({ id, zxid, role, state: running }: StageServer): { applied: string; logged: string } | null {
   const logged = running === 'running' && (role === 'looking' || isCutOff(state, id)) ? loggedBy(events, id) : null;
   if (zxid === null || logged === null || logged <= zxid) return null;

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Stage, lanes and walkthroughs. The stage is read only while this is on the screen. */
+/**
+ * The page of a lab session, with the servers, the timeline and the walkthroughs. The session is polled only while this
+ * page is visible.
+ */
 import { Microscope } from '@lucide/vue';
 import { computed, onActivated, onDeactivated, onUnmounted, ref } from 'vue';
 import type { Lab } from '../../local-ensemble/contract.ts';
@@ -46,7 +49,7 @@ onUnmounted(() => clearInterval(timer));
 const openSaved = (): Promise<void> => pickFile().then(stage.openSaved);
 
 async function close(): Promise<void> {
-  // What a walkthrough wrote is deleted only through servers that run.
+  // Leave the walkthrough first, because deleting its znodes requires running servers.
   if (shown.walk !== null) await stage.leaveWalkthrough();
   await stage.close();
 }
@@ -65,7 +68,10 @@ const deserted = computed(
   () => shown.state !== null && leader.value !== null && !reachesQuorum(shown.state, leader.value),
 );
 const mending = computed(() => (shown.state === null ? '' : mendingScript(shown.state)));
-/** Its next step counts on the stage as the last one left it. */
+/**
+ * Manual controls are disabled during a walkthrough, because each step depends on the state that the previous step
+ * left.
+ */
 const guided = computed(
   () =>
     shown.walk !== null &&
@@ -93,7 +99,7 @@ const progress = computed(() => {
   if (!state?.doing) return guided.value ? t('lab.guided') : '';
   return played === 'running' && state.step ? t('lab.stepOf', { ...state.step, line: state.doing }) : state.doing;
 });
-/** One line, whatever happens: the switches below must not move under the pointer. */
+/** The status always fits on one line, so that the controls below it do not move under the pointer. */
 const notes = computed(() => {
   const trouble = obstacle.value ? t(`lab.${obstacle.value}`) : deserted.value && !guided.value && t('lab.electSoon');
   const news = [

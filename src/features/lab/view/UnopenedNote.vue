@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Why a file is not shown as lanes. It stands by the button that chose the file, and comes into sight. */
+/**
+ * Explains why a recording could not be opened. The note appears next to the button that opened the file, and scrolls
+ * into view.
+ */
 import { onMounted, useTemplateRef, watch } from 'vue';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The list of walkthroughs, or one of them: each step waits for the reader's guess, then runs. */
+/**
+ * Shows the list of walkthroughs, or the active one. Each step waits for the user to predict the result, and then runs.
+ */
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import {
   TERMS,
@@ -27,7 +29,7 @@ const answerOf = (step: WalkthroughStep, at = 0): { answer: string } => ({
 });
 const steps = useTemplateRef<HTMLElement>('steps');
 
-// The newest answer, and as much of the next question as there is room for.
+// Scroll to the latest answer, and to as much of the next question as fits.
 watch(
   () => shown.walk?.guesses.length,
   (done = 0) => {

@@ -1,4 +1,4 @@
-/** The lab's view. The sentences of the lanes and the walkthroughs are in src/lab. */
+/** Messages for the Lab view. The Lab's core code has the messages for the timeline and the walkthroughs. */
 
 export const stage = {
   title: 'Learn how ZooKeeper works, on this ensemble',

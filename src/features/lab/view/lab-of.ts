@@ -1,10 +1,13 @@
-/** Which connections have a lab. */
+/** Determines which connections can use the Lab. */
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { Lab } from '../../local-ensemble/contract.ts';
 import { useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
 
-/** The local ensemble that a connection leads to, if it may be broken from there. */
+/**
+ * Returns the local ensemble of a connection. Returns undefined for a read-only connection, which must not inject
+ * faults.
+ */
 export function labOf(connection: ConnectionState | undefined): Lab | undefined {
   return connection?.readOnly === false
     ? useLocalEnsemblesStore().labs.find(({ profileId }) => profileId === connection.profileId)

@@ -1,9 +1,9 @@
-/** What a server on the stage is, in a word. */
+/** Formats the status of a server in the Lab. */
 
 import type { StageServer } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
-/** Its role while it runs, else why it has none. */
+/** Returns the role of a running server, or else its process state, such as paused or killed. */
 export function roleText({ state, role }: Pick<StageServer, 'state' | 'role'>): string {
   const { t } = useText();
   if (state !== 'running') return t(`lab.${state}`);

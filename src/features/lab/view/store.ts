@@ -1,4 +1,7 @@
-/** The lab's stage of each local ensemble: how it stands, its events, what was done by hand, and how far a walkthrough is. */
+/**
+ * Holds the lab session of each local ensemble: its state, its events, the recorded script and the walkthrough
+ * progress.
+ */
 
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
@@ -16,23 +19,26 @@ import type { LabEvent } from '../../../core/model/server-events.ts';
 import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
 
 export interface StageShown {
-  /** null: it is not open. */
+  /** The state of the lab session, or null if no session is open. */
   state: StageState | null;
   events: readonly LabEvent[];
-  /** The last event before a walkthrough began or was left: the live picture begins anew there. */
+  /**
+   * The sequence number of the last event before a walkthrough started or ended. The live timeline starts after this
+   * event.
+   */
   sceneAfter: number;
-  /** A file of events that is shown in the place of the stage. */
+  /** A saved recording that is shown instead of the live session. */
   saved: (ReadRecording & { readonly name: string }) | null;
-  /** Why the file of events that was chosen last is not shown. */
+  /** The reason why the last selected recording could not be opened. */
   unopened: Failure | null;
   script: string;
-  /** How far the person's script is, until something else is done. */
+  /** The status of the user's script run. The next action resets it to null. */
   played: 'running' | 'done' | 'cancelled' | 'failed' | null;
   busy: number;
   failure: Failure | null;
-  /** The step of a walkthrough that was tried last, and the last event before it. */
+  /** The walkthrough step that ran last, and the sequence number of the last event before it. */
   tried: { readonly after: number; readonly step: WalkthroughStep } | null;
-  /** `guesses`: one for each step that is done. */
+  /** The active walkthrough. `guesses` has one entry for each completed step. */
   walk: {
     readonly index: number;
     readonly guesses: readonly number[];
@@ -56,7 +62,7 @@ const AT_FIRST: StageShown = {
 
 async function read(labId: string, shown: StageShown): Promise<void> {
   const last = (): number => shown.events.at(-1)?.seq ?? 0;
-  // The window says by itself when its host is lost.
+  // Errors are ignored here, because the window already reports a lost link to the backend.
   const answer = await backend()
     .call('lab.read', { labId, after: last() })
     .catch(() => undefined);
@@ -68,7 +74,12 @@ async function read(labId: string, shown: StageShown): Promise<void> {
   shown.state = answer?.state ?? null;
 }
 
-/** Reads a file, but only one byte more than may be taken. @param where a failure is kept */
+/**
+ * Loads a file into the state. It reads at most one byte more than the limit, which is enough to detect an oversized
+ * file.
+ *
+ * @param failureField The state field in which a failure is stored.
+ */
 async function takeFile(
   shown: StageShown,
   file: File | null,
@@ -84,7 +95,7 @@ async function takeFile(
   } catch (thrown) {
     const failure = { ...failureOf(thrown), path: file.name };
     if (thrown instanceof DOMException) shown[where] = { ...failure, kind: 'usage', code: 'FileFailed', hint: null };
-    // The disk has done its part: it is the content.
+    // The file was read successfully, so the error is about its content.
     else
       shown[where] =
         thrown instanceof UsageError && thrown.code === 'FileFailed'
@@ -93,7 +104,7 @@ async function takeFile(
   }
 }
 
-/** Runs the person's script, and keeps how it ended. */
+/** Runs the user's script and stores the outcome. */
 async function play(shown: StageShown, run: (script: string) => Promise<boolean>): Promise<void> {
   const running = run(shown.script);
   Object.assign(shown, { played: 'running', tried: null });
@@ -113,7 +124,10 @@ function createManualActions(shown: StageShown, run: (script: string) => Promise
   let brokenByHand = false;
   let lastSwitch = Promise.resolve();
 
-  /** Runs lines, chosen by the stage as the last switch left it, and writes them into the script, with the time since then. */
+  /**
+   * Queues an action. Its script lines are computed from the state after the previous action, then run, and recorded
+   * together with the time since that action.
+   */
   function enqueue(linesFor: (state: StageState) => string, signal: AbortSignal): Promise<void> {
     lastSwitch = lastSwitch.then(async () => {
       if (shown.state === null || signal.aborted) return;
@@ -129,9 +143,9 @@ function createManualActions(shown: StageShown, run: (script: string) => Promise
     return lastSwitch;
   }
 
-  /** Records the lines that undo the manual faults. Call it before the stage is reset. */
+  /** Records the lines that undo the manual faults. Call it before the lab session is reset. */
   function recordRepair(): void {
-    // Or the script would kill a server again that it has never started.
+    // Without the repair lines, a replay of the script would try to kill a server that is already dead.
     const mending = shown.state === null || !brokenByHand ? '' : mendingScript(shown.state);
     if (shown.state !== null && mending !== '')
       shown.script = recorder.add(shown.script, mending, [shown.state, shown.state]);
@@ -144,7 +158,7 @@ function createManualActions(shown: StageShown, run: (script: string) => Promise
 function createStage(labId: string) {
   const shown = shallowReactive({ ...AT_FIRST });
   let abort = new AbortController();
-  /** @returns whether it went well; else its failure is shown */
+  /** Awaits a backend call and returns whether it succeeded. A failure is stored for display. */
   async function attempt(call: Promise<null>): Promise<boolean> {
     shown.busy++;
     Object.assign(shown, { failure: null, unopened: null, played: null });

@@ -1,4 +1,4 @@
-/** The lab's view. The sentences of the lanes and the walkthroughs are in src/lab. */
+/** Messages for the Lab view. The Lab's core code has the messages for the timeline and the walkthroughs. */
 
 import type { Same } from '../../../app/view/i18n/same.ts';
 import type { stage as en } from './en.ts';

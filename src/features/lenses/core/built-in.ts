@@ -1,4 +1,4 @@
-/** The lenses that come with the app, in the order in which they are shown. */
+/** Lists the built-in lenses, in display order. */
 
 import { clickHouse } from './clickhouse/lens.ts';
 import { dubbo } from './dubbo/lens.ts';

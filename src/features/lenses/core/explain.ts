@@ -1,4 +1,4 @@
-/** Says what one node is to the product that it belongs to. */
+/** Explains the role of a znode in the product that owns it. */
 
 import type { NodeMeaning, Product } from '../contract.ts';
 import { isWithin } from '../../../core/model/zpath.ts';
@@ -8,7 +8,10 @@ import { say } from './kit/phrases.ts';
 import type { Reader } from './kit/reader.ts';
 import { Tree } from './kit/tree.ts';
 
-/** The nearest product that knows the node explains it. Reads that node at most, and never a secret one. */
+/**
+ * Explains a znode using the nearest product that describes it. It reads at most that znode, and never reads one that
+ * is marked as secret.
+ */
 export async function explainNode(
   reader: Reader,
   lenses: readonly Lens[],

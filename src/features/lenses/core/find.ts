@@ -1,4 +1,4 @@
-/** Finds the products in a tree: where they usually are, below a path, or above one. */
+/** Detects the products in a tree: at their default paths, below a path, or above a path. */
 
 import type { Product } from '../contract.ts';
 import { isWithin, joinPath, pathLineage } from '../../../core/model/zpath.ts';
@@ -7,11 +7,11 @@ import { expand } from './kit/patterns.ts';
 import { byName, type Reader } from './kit/reader.ts';
 import { Tree } from './kit/tree.ts';
 
-/** Of the nodes that fit one usual place. */
+/** The maximum number of znodes that are examined for each of a lens's default path patterns. */
 const USUAL_MAX = 12;
 const SIBLINGS_A_ROUND = 12;
 
-/** The product whose root is this node, if the lens knows it. */
+/** Returns the product whose root is this znode, or null if the lens does not recognise it. */
 export async function recogniseAt(reader: Reader, lens: Lens, root: string, expected = false): Promise<Product | null> {
   const names = await reader.names(root);
   const seen = names == null ? null : await lens.recognise(new Tree(reader, root), names, expected);
@@ -27,9 +27,9 @@ export async function recogniseAt(reader: Reader, lens: Lens, root: string, expe
   );
 }
 
-/** The products at `/` and at the paths that their manuals give them. */
+/** Finds the products at `/` and at the default paths that their documentation suggests. */
 export async function findUsual(reader: Reader, lenses: readonly Lens[]): Promise<Product[]> {
-  // A chroot or an export hides the name by which its root would be known.
+  // A chroot or an export hides the name of the root znode, which some lenses rely on.
   const isChroot = (await reader.names('/'))?.includes('zookeeper') === false;
   const found = await Promise.all(
     lenses.map(async (lens) => {
@@ -48,11 +48,14 @@ export async function findUsual(reader: Reader, lenses: readonly Lens[]): Promis
   return found.flat();
 }
 
-/** One at `/` may have others of its kind in chroots below it. */
+/**
+ * Returns whether a product at `root` includes `path`. A product at `/` does not include its descendants, because other
+ * installations may have chroots there.
+ */
 const covers = (lens: Lens, root: string, path: string): boolean =>
   root === '/' && lens.gathers !== true ? path === root : isWithin(path, root);
 
-/** The products at or below a path, until the reader's bound. Nothing is looked for within a product. */
+/** Finds the products at or below a path until the request budget runs out. It does not search inside a product. */
 export async function findBelow(reader: Reader, lenses: readonly Lens[], top: string): Promise<Product[]> {
   const found = top === '/' ? await findUsual(reader, lenses) : [];
   const isTaken = (path: string): boolean => found.some(({ root }) => root !== '/' && isWithin(path, root));
@@ -65,7 +68,8 @@ export async function findBelow(reader: Reader, lenses: readonly Lens[], top: st
     }
     return isTaken(path) ? [] : ((await reader.names(path)) ?? []).map((name) => joinPath(path, name));
   };
-  // Level by level, but of each node only a few children in a round: a queue of thousands must not use up the bound.
+  // The search is breadth-first, but visits only a few children of each znode per round, so that one large queue cannot
+  // exhaust the budget.
   for (let siblings = [[top]]; siblings.length > 0;) {
     const below = await new Tree(reader, top).each(
       siblings.flatMap((paths) => paths.splice(0, SIBLINGS_A_ROUND)),
@@ -78,14 +82,14 @@ export async function findBelow(reader: Reader, lenses: readonly Lens[], top: st
   return found.sort((a, b) => rank(a) - rank(b) || byName(a.root, b.root));
 }
 
-/** Where a lens gathers: the highest node from `top` down that has what was found. */
+/** For a lens with `mergesSubtrees`, moves the product's root up to its highest ancestor within `top`. */
 async function widened(reader: Reader, lens: Lens, product: Product, top: string): Promise<Product> {
   if (lens.gathers !== true) return product;
   const root = pathLineage(product.root).find((path) => path !== '/' && isWithin(path, top)) ?? product.root;
   return (await recogniseAt(reader, lens, root, true)) ?? product;
 }
 
-/** The products that a node lies in, the nearest first. */
+/** Finds the products that contain a znode, nearest first. */
 export async function findAbove(reader: Reader, lenses: readonly Lens[], path: string): Promise<Product[]> {
   const found: Product[] = [];
   for (const lens of lenses) {

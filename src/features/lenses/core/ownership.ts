@@ -20,7 +20,8 @@ export class ProductOwnership {
 
   /**
    * Finds the product that owns a znode or one of its descendants.
-   * @returns null if there is none, and undefined if an ancestor is unreadable or the request budget ran out
+   *
+   * @returns Null if there is none, or undefined if an ancestor is unreadable or the request budget ran out.
    */
   async findOwner(path: string, descendants: readonly string[] = []): Promise<Seen<Product>> {
     const roots = path === '/' ? ['/'] : [...new Set(['/', ...pathLineage(path)])].slice(0, -1);

@@ -1,4 +1,4 @@
-/** Reads one product through its lens, and adds what could not be read to what it found. */
+/** Runs a lens on one product, and adds findings about the znodes that could not be read. */
 
 import type { LensReport } from '../contract.ts';
 import { recogniseAt } from './find.ts';
@@ -60,7 +60,10 @@ const finding = findingsBy({
   },
 });
 
-/** @returns null where that product is not there @throws what the source throws, beside NoNode and NoAuth */
+/**
+ * @returns Null if the product is not at `root`.
+ * @throws Any error from the source other than NoNode and NoAuth.
+ */
 export async function readProduct(reader: Reader, lens: Lens, root: string): Promise<LensReport | null> {
   const product = await recogniseAt(reader, lens, root, true);
   if (product === null) return null;

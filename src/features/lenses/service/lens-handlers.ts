@@ -1,4 +1,6 @@
-/** Answers which products live in a source, how they are, and what one of their nodes is. */
+/**
+ * The handlers of `lenses.*`. They detect the products in a source, report their state, and explain individual znodes.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { explainNode } from '../core/explain.ts';
@@ -29,7 +31,7 @@ export interface LensParts {
   readonly tell: Tell;
 }
 
-/** Every request goes through the connection's own session, and stands in its log. */
+/** All requests use the connection's own session, and so appear in its request log. */
 export function lensHandlers({
   ports,
   lensFolder,
@@ -39,7 +41,7 @@ export function lensHandlers({
   sources,
   tell,
 }: LensParts): HandlersOf<'lenses.find' | 'lenses.read' | 'lenses.explain'> {
-  /** As it was loaded last: opening a node does not read the folder. */
+  /** The lenses that were loaded last. They are cached so that opening a znode does not read the lens folder. */
   let shelf: Promise<Shelf> | undefined;
   const reload = (): Promise<Shelf> => (shelf = loadLenses(lensFolder));
 

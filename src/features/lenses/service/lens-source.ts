@@ -1,4 +1,4 @@
-/** A live ensemble or a file, as lenses read it. */
+/** Adapts a live ensemble or a file to the interface that lenses read from. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { LensSource } from '../core/kit/reader.ts';
@@ -12,7 +12,7 @@ import type { Asking } from '../../../app/service/server-queries/asking.ts';
 import { findSessions } from '../../sessions/service/find-sessions.ts';
 import type { Source } from '../../../app/service/sources/source.ts';
 
-/** Its servers are asked where sessions are. */
+/** Creates a source for a live ensemble. It queries the servers to find the owners of sessions. */
 export const ensembleForLenses = (nodes: Nodes, asking: Asking, signal: CancelSignal): LensSource => ({
   ...toLensReads(nodes),
   signal,
@@ -22,7 +22,7 @@ export const ensembleForLenses = (nodes: Nodes, asking: Asking, signal: CancelSi
   owners: async (sessions) => (await findSessions(asking, sessions, signal)).at,
 });
 
-/** A data directory at one moment. */
+/** Creates a source for a data directory at one point in time. */
 export const pastForLenses = ({ tree, atMs, precision }: PastTree, signal: CancelSignal): LensSource => ({
   signal,
   atMs,
@@ -39,7 +39,7 @@ export const pastForLenses = ({ tree, atMs, precision }: PastTree, signal: Cance
   },
 });
 
-/** Ages count from the moment that the file shows. */
+/** Creates a source for an opened file. Ages are measured from the point in time that the file shows. */
 export const fileForLenses = async (source: Source, signal: CancelSignal): Promise<LensSource> => ({
   ...toLensReads(nodesOfSource(source, signal)),
   signal,

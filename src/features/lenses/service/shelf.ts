@@ -1,4 +1,7 @@
-/** All lenses: those that come with the app, and people's own. Files are read anew each time, so that an edit counts at once. */
+/**
+ * Loads the built-in lenses and the user's custom lenses. The files are read on every load, so that an edit takes
+ * effect immediately.
+ */
 
 import type { ProductSearch } from '../contract.ts';
 import { BUILT_IN } from '../core/built-in.ts';
@@ -7,10 +10,10 @@ import { parseLensFile } from '../core/custom/lens-file.ts';
 import { ownLens } from '../core/custom/own-lens.ts';
 import { ServiceKey } from '../../../app/service/service-registry.ts';
 
-/** The folder of people's own lenses. */
+/** The folder that holds the user's custom lens files. */
 export interface LensFolder {
   readonly path: string;
-  /** Each file with its text, or why it cannot be read. A folder that is not there has none. */
+  /** Returns each file with its text, or with the reason why it is unreadable. A missing folder has no files. */
   files(): Promise<readonly ({ readonly file: string } & ({ readonly text: string } | { readonly problem: string }))[]>;
 }
 
@@ -22,7 +25,7 @@ export interface Shelf {
   readonly own: ProductSearch['own'];
 }
 
-/** A file that is wrong is named with its problem, and spoils no other. */
+/** Loads all lenses. An invalid file is reported with its problem, and does not affect the others. */
 export async function loadLenses(folder: LensFolder | undefined): Promise<Shelf> {
   const lenses = [...BUILT_IN];
   const problems = [];

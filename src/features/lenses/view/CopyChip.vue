@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One replica. Its state is told by fill and line, not by colour alone. */
+/** Shows one replica. Its state is indicated by fill and border style, not only by colour. */
 import type { CopyState } from '../contract.ts';
 import { visible } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A finding of a lens with its way out: commands are copied, never run. */
+/** Shows a lens finding with the steps to fix it. Commands can be copied, but the app never runs them. */
 import { ref } from 'vue';
 import type { LensFinding } from '../contract.ts';
 import { oneLine } from '../../../core/model/visible-text.ts';

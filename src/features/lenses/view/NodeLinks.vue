@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The nodes that a row or a finding was read from, and the session that owns the first. */
+/** Links to the znodes that a table row or a finding is based on, and to the session that owns the first of them. */
 import { visible } from '../../../core/model/visible-text.ts';
 import { decodedName } from '../../../core/model/zpath.ts';
 import { formatId } from '../../../core/model/zxid.ts';

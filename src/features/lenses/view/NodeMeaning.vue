@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One line above an open node: what it is to the product that wrote it. Nothing for other nodes. */
+/**
+ * A line above an open znode that explains its purpose in the application that wrote it. Renders nothing for other
+ * znodes.
+ */
 import { computed, shallowRef, watch } from 'vue';
 import type { NodeMeaning } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -9,9 +12,9 @@ import { productName, worded } from './lens-text.ts';
 const { connectionId, path, mzxid } = defineProps<{
   connectionId: string;
   path: string;
-  /** It leads nowhere then. */
+  /** In a dialog, the application name is plain text instead of a link. */
   inDialog?: boolean | undefined;
-  /** Of the value that is shown: what is decoded follows it. */
+  /** The mzxid of the displayed value. The decoded fields are reloaded when it changes. */
   mzxid: bigint | undefined;
 }>();
 const { t } = useText();

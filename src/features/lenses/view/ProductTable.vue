@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One table of a product, the worst rows first; each leads to its node. Columns that say nothing are left out. */
+/**
+ * Shows one table of a lens report, with the most severe rows first. Each row links to its znode. Empty columns are
+ * hidden.
+ */
 import { computed, ref } from 'vue';
 import type { LensColumn, LensRow, LensTable } from '../contract.ts';
 import { visible } from '../../../core/model/visible-text.ts';
@@ -12,7 +15,7 @@ import type { Column } from '../../../app/view/components/patterns/table-rows.ts
 import CopyChip from './CopyChip.vue';
 import { cellText, copiesIn, toneIn, worded } from './lens-text.ts';
 
-/** Several tables share the page. */
+/** The initial count is small because several tables share the page. */
 const ROWS_AT_FIRST = 10;
 const FIGURE_WIDTHS: Partial<Record<LensColumn['kind'], number>> = { number: 48, bytes: 64, span: 76, bar: 116 };
 const STATES = ['leader', 'inSync', 'behind', 'gone', 'unknown'] as const;
@@ -77,7 +80,7 @@ const found = computed(() => {
 const inForce = computed(() => table.subsets.find(({ key }) => key === subset.value)?.key ?? ALL);
 const rows = computed(() => found.value.filter((row) => inForce.value === ALL || row.subsets.includes(inForce.value)));
 
-/** Texts share the room by their lengths. */
+/** Numeric columns have a fixed width. Text columns share the remaining space in proportion to their text length. */
 function widthOf(column: LensColumn & { at: number }): string {
   const head = worded(column.label).replace(/[^ -~]/g, '..').length;
   const figure = FIGURE_WIDTHS[column.kind];
@@ -118,7 +121,10 @@ const columns = computed<Column<LensRow>[]>(() => [
       ]),
 ]);
 
-/** Below the root; an encoded URL ends where its parameters begin, which may be secret. */
+/**
+ * Returns a path relative to the application's root. An encoded URL is replaced by an ellipsis, because its parameters
+ * may contain secrets.
+ */
 const shortPath = (path: string): string =>
   visible((path.startsWith(`${root}/`) ? path.slice(root.length + 1) : path).replace(/[\w+-]*%3A%2F%2F.*/i, '…'));
 </script>
@@ -224,7 +230,7 @@ h3 {
   color: var(--accent);
 }
 
-/* A path that is too long loses its beginning. */
+/* A long path is truncated at the start. */
 .node {
   display: block;
   max-width: 100%;

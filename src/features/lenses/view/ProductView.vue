@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One product through its lens: what is odd, what its operators ask, and its tables. Nothing here writes. */
+/**
+ * Shows the lens report of one application: its problems, answers to common operator questions, and its tables. This
+ * view never writes.
+ */
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { LensRow, LensTable } from '../contract.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
@@ -37,7 +40,7 @@ const isUp = computed(() =>
 );
 
 const filter = ref<string>('');
-/** The code of a finding, or a row. */
+/** The selection is either the code of a finding or a table row. */
 const chosen = shallowRef<string | { readonly table: LensTable; readonly row: LensRow } | null>(null);
 const finding = computed(() => report.value?.findings.find(({ code }) => code === chosen.value));
 const picked = computed(() =>
@@ -54,7 +57,7 @@ const cells = computed(() =>
     }))
     .filter(({ text }) => text !== ''),
 );
-/** `Broker 1`; the table's name where a row begins with something long. */
+/** A title such as `Broker 1`. If the first cell is long, the table's title is used instead. */
 const rowTitle = computed(() => {
   const [first] = cells.value;
   return first !== undefined && first.text.length <= 40

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** All products that were recognised, a search for those at unusual paths, and people's own lenses. */
+/**
+ * Lists all detected applications and the user's custom lenses, and offers a search for applications at non-default
+ * paths.
+ */
 import { computed, onMounted, ref } from 'vue';
 import type { Product } from '../contract.ts';
 import { readVisible, visible } from '../../../core/model/visible-text.ts';

@@ -1,4 +1,4 @@
-/** What lenses say, in the language in force. */
+/** Formats lens output in the current UI language. */
 
 import type { Cell, LensColumn, Phrase, Product } from '../contract.ts';
 import { harmless } from '../../../core/model/visible-text.ts';
@@ -8,15 +8,18 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 const { t, language } = useText();
 const { bytes, number, span } = useFormat();
 
-/** Names in it cannot turn the words around them. */
+/**
+ * Returns a phrase in the current language. It is sanitized, so that control characters in a znode name cannot reorder
+ * the surrounding text.
+ */
 export const worded = (phrase: Phrase): string =>
   harmless(typeof phrase === 'string' ? phrase : phrase[language.value === 'en' ? 'en' : 'zh']);
 
-/** `Kafka`, or `Looks like Kafka`. */
+/** Returns a name such as `Kafka`, or `Looks like Kafka` if the detection is uncertain. */
 export const productName = ({ name, certain }: Product): string =>
   certain ? harmless(name) : t('lenses.looksLike', { name });
 
-/** A cell as plain text. */
+/** Returns a table cell as plain text. */
 export function cellText(cell: Cell | undefined, { kind }: LensColumn): string {
   if (cell == null) return '';
   if (typeof cell === 'number') return kind === 'span' ? span(cell) : (kind === 'bytes' ? bytes : number)(cell);
@@ -24,10 +27,10 @@ export function cellText(cell: Cell | undefined, { kind }: LensColumn): string {
   return 'tone' in cell ? worded(cell.text) : harmless(cell.copies.map(({ name }) => name).join(', '));
 }
 
-/** The replicas in a cell; none in any other. */
+/** Returns the replicas in a cell, or an empty array for any other kind of cell. */
 export const copiesIn = (cell: Cell | undefined) =>
   typeof cell === 'object' && cell !== null && 'copies' in cell ? cell.copies : [];
 
-/** How a cell stands out, if it does. */
+/** Returns the severity with which a cell is highlighted, or undefined if it has none. */
 export const toneIn = (cell: Cell | undefined) =>
   typeof cell === 'object' && cell !== null && 'tone' in cell ? cell.tone : undefined;

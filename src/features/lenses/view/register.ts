@@ -36,7 +36,7 @@ registerView('products', {
   order: 110,
   icon: Share2,
   place: 'tab',
-  // Above the tree stand the products themselves.
+  // The list above the tree shows each product instead of this view.
   found: () => false,
   each: {
     component: defineAsyncComponent(() => import('./ProductView.vue')),

@@ -1,4 +1,7 @@
-/** The products of each connection, and what their lenses read last. A product is read when somebody looks at it. */
+/**
+ * Holds the detected applications of each connection and their latest lens reports. A report is loaded when the user
+ * opens it.
+ */
 
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
@@ -20,30 +23,34 @@ export interface Products {
 }
 
 export interface ProductReading {
-  /** Undefined: not read yet. Null: it is not there. */
+  /** The latest report. It is undefined before the first read, and null if the application no longer exists. */
   readonly report: LensReport | null | undefined;
   readonly failure: Failure | null;
-  /** Whether that report was read with the wider bound. */
+  /** Whether the report was read with the higher request limit. */
   readonly all: boolean;
-  /** While it is read. */
+  /** Aborts the running read. It is null if no read is running. */
   readonly running: AbortController | null;
   readonly requests: number;
 }
 
-/** Whoever comes back to what is older gets it anew, unless it was costly. */
+/**
+ * A report older than this is reloaded when the user returns to it, unless it was read with the higher request limit.
+ */
 export const STALE_MS = 60_000;
 
 const NONE: Products = { products: [], search: null, failure: null, busy: false };
 const UNREAD: ProductReading = { report: undefined, failure: null, all: false, running: null, requests: 0 };
 
-/** A product as the subject of a tab: `kafka/prod/kafka` is the lens `kafka` at `/prod/kafka`. */
+/**
+ * Encodes an application as a tab ID. For example, `kafka/prod/kafka` means the lens `kafka` at the path `/prod/kafka`.
+ */
 export const subjectOf = ({ lens, root }: Place): string => lens + root;
 export const placeOf = (subject: string): Place => ({
   lens: subject.slice(0, subject.indexOf('/')),
   root: subject.slice(subject.indexOf('/')),
 });
 
-/** Without those that one of the same lens further up has in it. */
+/** Removes duplicates, and applications that are nested inside another application of the same lens. */
 const merged = (products: readonly Product[]): Product[] =>
   [...new Map(products.map((product) => [subjectOf(product), product])).values()].filter(
     ({ lens, root }) =>
@@ -57,9 +64,9 @@ function createProducts() {
   const of = (connectionId: string): Products => all.get(connectionId) ?? NONE;
   const put = (connectionId: string, part: Partial<Products>): void =>
     void all.set(connectionId, { ...of(connectionId), ...part });
-  /** Of lenses: a tab keeps its name when its product is gone. */
+  /** The display name of each lens. It is cached so that a tab keeps its title after its application disappears. */
   const names = new Map<string, string>();
-  /** When each product's summary was read. A new search or read brings a new object. */
+  /** The time at which each application's summary was read. Every search or read creates a new object as the key. */
   const seen = new WeakMap<Product, number>();
   const seenAtMs = (product: Product): number => seen.get(product) ?? 0;
   function add(connectionId: string, more: readonly Product[]): void {
@@ -72,14 +79,16 @@ function createProducts() {
       products: of(connectionId).products.filter((each) => !gone.map(subjectOf).includes(subjectOf(each))),
     });
 
-  /** Looks where products usually are, or below a path. What was found in other ways stays. */
+  /**
+   * Searches the default paths, or the subtree at `below`, for applications. Results of other searches are retained.
+   */
   async function find(connectionId: string, below: string | null = null): Promise<void> {
     const { busy, search: before } = of(connectionId);
     if (busy && below === null) return;
     put(connectionId, { busy: true });
     try {
       const search = await backend().call('lenses.find', { connectionId, below });
-      // An incomplete search does not show that a product is gone. Reading that product will show it.
+      // An incomplete search does not prove that an application is gone. Reading its report will determine that.
       if (before?.below === below && !search.more)
         drop(
           connectionId,
@@ -92,14 +101,17 @@ function createProducts() {
     }
   }
 
-  /** As `find`, unless that was done lately. */
+  /** Calls `find`, unless the last search is recent. */
   function glance(connectionId: string): void {
     if (Date.now() - (of(connectionId).search?.atMs ?? 0) > STALE_MS) void find(connectionId);
   }
   return { all, names, of, seenAtMs, add, drop, find, glance };
 }
 
-/** Holds the latest report of each product. A read also updates the product list: it adds or drops the product. */
+/**
+ * Holds the latest report of each application. A read also adds the application to the list, or removes it if it is
+ * gone.
+ */
 function createReadings({ add, drop }: Pick<ReturnType<typeof createProducts>, 'add' | 'drop'>) {
   const readings = shallowReactive(new Map<string, ProductReading>());
   const keyOf = (connectionId: string, place: Place): string => `${connectionId} ${subjectOf(place)}`;
@@ -116,7 +128,7 @@ function createReadings({ add, drop }: Pick<ReturnType<typeof createProducts>, '
   }
   backend().on('lenses.progress', ({ connectionId, requests, ...place }) => put(connectionId, place, { requests }));
 
-  /** The report before stays until there is a new one. */
+  /** Loads a report. The previous report stays visible until the new one arrives. */
   async function read(connectionId: string, place: Place, all = readingOf(connectionId, place).all): Promise<void> {
     readingOf(connectionId, place).running?.abort();
     const running = new AbortController();
@@ -145,11 +157,14 @@ export const useLensesStore = defineStore('lenses', () => {
     byConnection.delete(connectionId);
   });
 
-  /** Nodes that were opened, and that their lens calls secret. */
+  /** The opened znodes that their lens has marked as secret. */
   const secrets = shallowReactive(new Set<string>());
   const isSecret = (connectionId: string, path: string): boolean => secrets.has(connectionId + path);
 
-  /** Null also where it fails: the node's own view tells of that. */
+  /**
+   * Returns the lens's explanation of a znode, or null if there is none. Errors also give null, because the znode view
+   * reports them.
+   */
   async function explain(connectionId: string, path: string): Promise<NodeMeaning | null> {
     const known = of(connectionId).products.filter(({ root }) => isWithin(path, root));
     const meaning = await backend()
@@ -161,7 +176,7 @@ export const useLensesStore = defineStore('lenses', () => {
     return meaning;
   }
 
-  /** What is wrong or risky in the products that were read. */
+  /** Returns the errors and warnings from all loaded reports. */
   const troubles = (connectionId: string) =>
     of(connectionId).products.flatMap((product) =>
       (readingOf(connectionId, product).report?.findings ?? [])
@@ -169,7 +184,7 @@ export const useLensesStore = defineStore('lenses', () => {
         .map((finding) => ({ ...finding, product })),
     );
 
-  /** Its name, with its path where there are several of its kind. */
+  /** Returns the application's name, followed by its path if the same lens has matched more than once. */
   function titleOf(connectionId: string, { lens, root }: Place): string {
     const same = of(connectionId).products.filter((each) => each.lens === lens);
     return `${names.get(lens) ?? lens}${same.length > 1 ? ` ${root}` : ''}`;

@@ -1,4 +1,7 @@
-/** The products above the tree: three at most, and a row for the rest. They are looked for once the connection stands. */
+/**
+ * Builds the sidebar rows for detected applications: at most three, plus one row for the rest. Detection starts when
+ * the connection is established.
+ */
 
 import { computed, watch, type ComputedRef } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
@@ -13,14 +16,14 @@ const SHOWN_MAX = 3;
 export interface ProductRow {
   readonly tab: 'products' | `products:${string}`;
   readonly name: string;
-  /** The result and time of its last check. */
+  /** The result and time of the application's last check. */
   readonly note: string;
-  /** Its findings, or the products that have no row. */
+  /** The number of problems, or, in the overflow row, the number of applications that are not listed. */
   readonly figure: number;
   readonly troubled: boolean;
 }
 
-/** Call in the component that lists a connection's views. */
+/** Call this in the component that lists the views of a connection. */
 export function useProductRows(connection: () => ConnectionState): ComputedRef<ProductRow[]> {
   const { t } = useText();
   const { number } = useFormat();
@@ -34,7 +37,7 @@ export function useProductRows(connection: () => ConnectionState): ComputedRef<P
     },
     { immediate: true },
   );
-  // A data directory was moved to another moment.
+  // Detect again when a data directory moves to another point in time.
   watch(
     () => connection().source?.zxid,
     () => {

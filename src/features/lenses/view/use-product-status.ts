@@ -1,4 +1,7 @@
-/** The one-line status of a product. Lenses do not poll, so every result says when it was read. */
+/**
+ * Formats the one-line status of a detected application. Lenses do not poll, so every result includes the time at which
+ * it was read.
+ */
 
 import type { Product } from '../contract.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
@@ -11,11 +14,11 @@ import { worded } from './lens-text.ts';
 export interface ProductStatus {
   /** The result of the last check, with its time. */
   readonly verdict: string;
-  /** As in `1 broker, 1 topic`, with its time once it is stale. */
+  /** A summary such as `1 broker, 1 topic`. Its time is appended once it is stale. */
   readonly summary: string;
   /** The number of warnings and errors in the last check. */
   readonly problems: number;
-  /** Whether the last check is too old to describe the present. */
+  /** Whether the last check is too old to describe the current state. */
   readonly isStale: boolean;
 }
 

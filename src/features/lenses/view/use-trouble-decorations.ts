@@ -8,7 +8,7 @@ import { useLensesStore } from './store.ts';
 
 export function useTroubleDecorations({ connectionId }: ConnectionState): TreeDecorations {
   const lenses = useLensesStore();
-  /** What lenses found, by path. */
+  /** The title of the problem that a lens found, keyed by path. */
   const troubles = computed(
     () =>
       new Map(

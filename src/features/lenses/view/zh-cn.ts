@@ -1,4 +1,4 @@
-/** The frame around lenses. What a lens says of its product stands in its own folder. */
+/** Messages that all lenses share. Each lens keeps its product-specific messages in its own folder. */
 
 import type * as en from './en.ts';
 import type { Same } from '../../../app/view/i18n/same.ts';

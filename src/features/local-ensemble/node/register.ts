@@ -7,7 +7,7 @@ import { localServers } from './local-servers.ts';
 import { startSampleClients } from './sample-clients.ts';
 
 registerNodeFeature(({ files, dataDirectory, logger, serverEnv }) => {
-  // With that variable Node reads all its certificates before anything else, and these processes call nobody who has one.
+  // If NODE_EXTRA_CA_CERTS is set, Node loads all CA certificates at startup. These child processes do not need them.
   const localEnv = { ...serverEnv, NODE_EXTRA_CA_CERTS: '' };
   return createLocalEnsembleFeature({
     localServers: localServers({

@@ -1,11 +1,11 @@
-/** How a local server ended, in words for a person: whole in English, and as a reason for other languages. */
+/** Describes how a local server exited, both as English text and as a translatable reason. */
 
 import { reason } from '../../../app/contract/reasons.ts';
 import type { Reason } from '../../../core/model/errors.ts';
 import type { LocalServerExit } from './ports.ts';
 import { logCause } from './log-cause.ts';
 
-/** @param started whether it served before */
+/** @param started Whether the server had finished starting before it exited. */
 export function endReason(
   id: number,
   { code, signal, logTail }: LocalServerExit,
@@ -14,7 +14,7 @@ export function endReason(
   const known = signal === null ? `exit code ${code ?? ''}` : `signal ${signal}`;
   const how = signal === null && code === null ? 'how is not known' : known;
   const text = `${started ? 'the server ended' : `server ${id} did not start: it ended`} (${how}). The end of its log:\n${logTail}`;
-  // Nobody's log says why it was killed.
+  // A process that was killed by a signal has not logged the cause.
   if (signal !== null) return { text, reason: reason(started ? 'endedSignal' : 'startSignal', { id, signal }) };
   const cause = logCause(logTail) ?? '';
   if (code === null) return { text, reason: reason(started ? 'endedUnknown' : 'startUnknown', { id, cause }) };

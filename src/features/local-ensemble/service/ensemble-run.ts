@@ -1,7 +1,6 @@
 /**
- * The servers of one local ensemble: started together or one by one, stopped, killed, asked for their roles. In: a
- * directory. Out: their state, told after every change. Must hold: nothing is started but by `start`, `startServer` and
- * `restartServer`; what runs already is only taken up.
+ * Starts, stops, kills and polls the servers of one local ensemble, and reports their state after every change. Only
+ * `start`, `startServer` and `restartServer` launch a process. A server that is already running is adopted.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -19,16 +18,16 @@ export interface RunParts extends ClientParts {
   readonly ports: ClientParts['ports'] & Pick<LocalEnsemblePorts, 'localServers'>;
   readonly askServer: AskServer;
   readonly dir: string;
-  /** As it was chosen. */
+  /** Returns the start options that the user chose. */
   readonly how: () => LocalServerStart;
-  /** @param moved whether a server started, ended, or has another role; false: only its zxid went on */
+  /** @param moved True if a server started, exited or changed its role. False if only its zxid advanced. */
   readonly changed: (moved: boolean) => void;
 }
 
-/** Puts something into servers that serve, until it is cancelled. */
+/** Writes initial data to an ensemble that has just started serving. It stops when `signal` aborts. */
 export type Fill = (signal: CancelSignal) => Promise<void>;
 
-/** Java takes its time. */
+/** Apache's Java server takes longer to start than the embedded one. */
 const WRITE_WITHIN_MS = { embedded: 20_000, apache: 60_000 };
 const SERVING: ReadonlySet<LabServer['role']> = new Set(['leader', 'follower', 'observer', 'standalone'] as const);
 
@@ -47,7 +46,10 @@ export class EnsembleRun {
     this.#parts = parts;
   }
 
-  /** What its files say, and which servers run already; what cannot be read becomes its failure. */
+  /**
+   * Reads the ensemble's files and adopts the servers that are already running. An error is stored as the ensemble's
+   * failure instead of being thrown.
+   */
   async load(): Promise<void> {
     try {
       await this.#read();
@@ -57,7 +59,11 @@ export class EnsembleRun {
     }
   }
 
-  /** Its files name a server more, or one less, which has been stopped. @throws UsageError LocalServerFailed */
+  /**
+   * Reads the files again after a server was added, or was stopped and removed.
+   *
+   * @throws UsageError (LocalServerFailed) if the files are unreadable.
+   */
   async reload(): Promise<void> {
     const places = await this.#parts.ports.localServers.read(this.#parts.dir);
     for (const known of this.#members.keys()) if (!places.some(({ id }) => id === known)) this.#members.delete(known);
@@ -86,12 +92,12 @@ export class EnsembleRun {
     return this.#failure !== null || this.#count('failed') > 0 ? 'failed' : 'stopped';
   }
 
-  /** Whether a process is there, or is being made. */
+  /** Whether any server process exists or is being started. */
   get isActive(): boolean {
     return this.#phase !== null || this.#count('running') + this.#count('starting') + this.#count('paused') > 0;
   }
 
-  /** Whether a server that runs has no role yet, or enough run and none leads. */
+  /** Whether a running server has no role yet, or a majority is running without a leader. */
   get isUnsettled(): boolean {
     const running = [...this.#members.values()].filter(({ state }) => state === 'running');
     if (running.some(({ role }) => role === null)) return true;
@@ -103,11 +109,12 @@ export class EnsembleRun {
   }
 
   /**
-   * Starts all that do not run, and waits until a write succeeds; a start that is under way is joined.
+   * Starts all servers that are not running, and waits until a write succeeds. If a start is already in progress, it
+   * waits for that one.
    *
-   * @param fill comes after the first write, before it counts as started
-   * @throws UsageError LocalServerFailed, after ending what this start had started; CancelledError when they were stopped
-   *   meanwhile; what `fill` throws
+   * @param writeInitialData Runs after the first write, before the ensemble counts as started.
+   * @throws UsageError (LocalServerFailed), after stopping the servers that this call started. Also CancelledError if
+   *   the ensemble was stopped meanwhile, or the error of `writeInitialData`.
    */
   async start(fill: Fill | null = null): Promise<void> {
     if (this.#starting === null && this.#members.size > 0 && this.#count('running') === this.#members.size) return;
@@ -121,32 +128,35 @@ export class EnsembleRun {
     this.#stopping = true;
     this.#cancel?.cancel();
     await Promise.all([...this.#members.values()].map((member) => member.end('stopped')));
-    // A start that this cut short has to see that it was meant.
+    // Keep `#stopping` set until an interrupted start has finished, so that it can see that the stop was deliberate.
     await this.#starting?.catch(() => undefined);
     this.#stopping = false;
     this.#failure = null;
     this.#parts.changed(true);
   }
 
-  /** Lets go of its servers, which go on; a start that is under way ends, and leaves what it started. */
+  /**
+   * Detaches from the servers and leaves them running. A start in progress is cancelled, but its servers also keep
+   * running.
+   */
   async leave(): Promise<void> {
     this.#leaving = true;
     this.#cancel?.cancel();
     await this.#starting?.catch(() => undefined);
   }
 
-  /** Counts for those that run, too. */
+  /** Sets whether the servers keep running after the app exits. It also applies to servers that are already running. */
   setStays(stays: boolean): void {
     for (const member of this.#members.values()) member.setStays(stays);
   }
 
-  /** Stops it for good: nothing starts any more. */
+  /** Stops the ensemble and rejects any further start. */
   async close(): Promise<void> {
     this.#closed = true;
     await this.stop();
   }
 
-  /** @returns undoes `close`, should there be something left to run */
+  /** Reverses `close`, so that the ensemble can be started again. */
   reopen(): void {
     this.#closed = false;
   }
@@ -172,7 +182,7 @@ export class EnsembleRun {
     await this.startServer(id);
   }
 
-  /** @throws UsageError LocalServerFailed */
+  /** @throws UsageError (LocalServerFailed) if the server cannot be paused. */
   async pauseServer(id: number): Promise<void> {
     await this.#member(id).pause();
   }
@@ -181,7 +191,11 @@ export class EnsembleRun {
     await this.#member(id).resume();
   }
 
-  /** Asks every server that runs for its role. @returns the client ports of those that serve */
+  /**
+   * Polls every running server for its role.
+   *
+   * @returns The client ports of the servers that are serving.
+   */
   async look(): Promise<readonly number[]> {
     const members = [...this.#members.values()];
     const before = members.map(({ role }) => role).join();
@@ -190,7 +204,7 @@ export class EnsembleRun {
     return members.filter(({ role }) => SERVING.has(role)).map(({ clientPort }) => clientPort);
   }
 
-  /** Whether as many of those that vote run as a write takes. */
+  /** Whether a quorum of the voting servers is running. */
   get #hasMajority(): boolean {
     const voters = [...this.#members.values()].filter(({ observer }) => !observer);
     return voters.filter(({ state }) => state === 'running').length * 2 > voters.length;
@@ -232,7 +246,7 @@ export class EnsembleRun {
 
   #memberChanged({ state }: LocalMember, was: LabServer['role']): void {
     if (state !== 'running' && state !== 'starting') {
-      // Without the leader, or without a majority, nobody's role is what it was.
+      // Without the leader or without a quorum, the known roles of all servers are out of date.
       const leaderStays = this.#hasMajority && (was === 'follower' || was === 'observer');
       if (!leaderStays) for (const member of this.#members.values()) member.forget();
       if (this.#phase === 'write' && !this.#hasMajority) this.#cancel?.cancel();
@@ -264,7 +278,7 @@ export class EnsembleRun {
         this.#setPhase('sample');
         await fill(cancel.signal);
       }
-      // The role of each, as it is after the election.
+      // Poll once more, to get each server's role after the election.
       await this.look();
       if (this.#stopping) throw stoppedMeanwhile();
     } catch (error) {
@@ -276,7 +290,7 @@ export class EnsembleRun {
     }
   }
 
-  /** @throws what the first threw that did not start, when too few did; CancelledError */
+  /** @throws The error of the first server that failed to start, if there is no quorum. Also CancelledError. */
   async #launch(members: readonly LocalMember[], { signal }: CancelSource): Promise<void> {
     const outcomes = await Promise.allSettled(members.map((member) => member.start()));
     throwIfCancelled(signal);
@@ -285,7 +299,7 @@ export class EnsembleRun {
     throw failed?.reason ?? new CancelledError();
   }
 
-  /** @throws UsageError LocalServerFailed when none succeeds in time; CancelledError */
+  /** @throws UsageError (LocalServerFailed) if no write succeeds in time, or CancelledError. */
   async #firstWrite({ signal }: CancelSource): Promise<void> {
     const withinMs = WRITE_WITHIN_MS[this.#parts.how().engine];
     const { written, serving } = await firstWrite(this.#parts, () => this.look(), { withinMs, signal });
@@ -298,11 +312,15 @@ export class EnsembleRun {
     );
   }
 
-  /** Ends what was started. @returns the error to throw */
+  /**
+   * Stops the servers that a failed start had launched.
+   *
+   * @returns The error to throw.
+   */
   async #startFailed(started: readonly LocalMember[], error: unknown): Promise<unknown> {
     if (this.#leaving) return error;
     const wasStopped = this.#stopping;
-    // A server that ended while it was waited for has told why; that says more than that the waiting ended.
+    // If a server exited during the wait, its own failure is more informative than the cancellation of the wait.
     const said = error instanceof CancelledError ? started.find(({ failure }) => failure !== null)?.failure : undefined;
     await Promise.all(
       started.filter(({ state }) => wasStopped || state === 'running').map((member) => member.end('stopped')),
@@ -315,7 +333,10 @@ export class EnsembleRun {
   }
 }
 
-/** Whoever stopped them need not be told that they did not start. */
+/**
+ * Returns a CancelledError, because the user who stopped the servers does not need an error saying that they did not
+ * start.
+ */
 function stoppedMeanwhile(): CancelledError {
   return new CancelledError('the servers were stopped while they started');
 }

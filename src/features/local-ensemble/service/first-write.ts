@@ -1,4 +1,4 @@
-/** The proof that local servers work: a transaction that they commit. In: the servers that serve. Must hold: the tree is as before. */
+/** Verifies that local servers work by having them commit a transaction that does not change the tree. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
@@ -9,9 +9,9 @@ import { pause, throwIfCancelled, withTimeout } from '../../../core/tasks/cancel
 
 const POLL_MS = 40;
 const ATTEMPT_WITHIN_MS = 5_000;
-/** A member that has a leader needs a moment to come up to it. */
+/** How long to wait after the first write for the remaining servers to sync with the leader. */
 const OTHERS_WITHIN_MS = 3_000;
-/** OpCode.check */
+/** The value of Apache's OpCode.check. */
 const CHECK = 13;
 
 export interface ClientParts {
@@ -22,22 +22,25 @@ export interface ClientParts {
 export interface FirstWriteOptions {
   readonly withinMs: number;
   readonly signal: CancelSignal;
-  /** After the write, this many are waited for a little, so that a client finds every one of them. None: 0. */
+  /**
+   * After the write, wait briefly until this many servers are serving, so that a client can reach all of them. Defaults
+   * to 0.
+   */
   readonly servers?: number;
 }
 
 export interface FirstWrite {
-  /** false: it did not succeed in time. */
+  /** False if no write succeeded before the timeout. */
   readonly written: boolean;
-  /** How many served when they were asked last. */
+  /** The number of servers that were serving at the last poll. */
   readonly serving: number;
 }
 
-/** `127.0.0.1:20001,127.0.0.1:20002` */
+/** Formats client ports as a connect string such as `127.0.0.1:20001,127.0.0.1:20002`. */
 export const localConnectString = (clientPorts: readonly number[]): string =>
   clientPorts.map((port) => `127.0.0.1:${port}`).join(',');
 
-/** A session on servers of this machine. */
+/** Opens a session on the local servers with these client ports. */
 export function localClient({ ports, openClient }: ClientParts, clientPorts: readonly number[]): ZooKeeper {
   return openClient(
     clientOptionsOf(ports, { ...PROFILE_DEFAULTS, connectString: localConnectString(clientPorts) }, []),
@@ -47,8 +50,8 @@ export function localClient({ ports, openClient }: ClientParts, clientPorts: rea
 /**
  * Waits until the servers commit a transaction.
  *
- * @param serving asks which of them serve now: their client ports
- * @throws CancelledError
+ * @param serving Returns the client ports of the servers that are serving now.
+ * @throws CancelledError if `signal` aborts.
  */
 export async function firstWrite(
   parts: ClientParts,
@@ -70,7 +73,10 @@ export async function firstWrite(
   }
 }
 
-/** A multi of one check goes through the leader, the logs and a majority as every write does, and leaves no trace. */
+/**
+ * Sends a multi with a single check. Like any write it passes through the leader, the transaction logs and a quorum,
+ * but it changes nothing.
+ */
 async function commits(parts: ClientParts, clientPorts: readonly number[], signal: CancelSignal): Promise<boolean> {
   const client = localClient(parts, clientPorts);
   try {
@@ -87,9 +93,9 @@ async function commits(parts: ClientParts, clientPorts: readonly number[], signa
     );
   } catch (error) {
     throwIfCancelled(signal);
-    // A refusal is committed as well: the root may belong to somebody.
+    // A rejected multi is committed too, so it also proves that writes work. The root's ACL may deny the check.
     if (error instanceof KeeperError) return true;
-    // It may go better at another time, on another server.
+    // The next attempt may succeed, possibly on another server.
     if (error instanceof ZooError) return false;
     throw error;
   } finally {

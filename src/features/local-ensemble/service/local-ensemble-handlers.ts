@@ -7,7 +7,7 @@ import type { LocalEnsembles, ServerAction } from './local-ensembles.ts';
 type LabCommand = Extract<CommandName, `localEnsemble.${string}`>;
 type ServerRef = { readonly labId: string; readonly serverId: number };
 
-/** They answer with the state afterwards. */
+/** The calls that change an ensemble return its new state. */
 export function localEnsembleHandlers(lab: LocalEnsembles): HandlersOf<LabCommand> {
   const server =
     (action: ServerAction) =>

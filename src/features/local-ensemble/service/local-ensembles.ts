@@ -1,7 +1,6 @@
 /**
- * Local servers and ensembles: made, started, watched, stopped and removed here, each with a profile to open it by.
- * In: names and ids. Out: Lab values, by answer and by event. Must hold: nothing runs that nobody asked for; a server
- * that ends by itself turns to `failed`.
+ * Creates, starts, stops and removes local ensembles, each with its own saved connection. Servers start only on
+ * request, and a server that exits unexpectedly is marked `failed`.
  */
 
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
@@ -34,13 +33,13 @@ import {
 
 export { LABS_MAX } from './stored-ensembles.ts';
 
-/** As the methods of EnsembleRun are called. */
+/** The actions on a single server, named after the methods of LocalEnsembleRunner. */
 export type ServerAction =
   'startServer' | 'stopServer' | 'killServer' | 'restartServer' | 'pauseServer' | 'resumeServer';
 
 export interface LocalEnsembles {
   list(): Promise<Lab[]>;
-  /** @param seed writes data into its directory before it first starts */
+  /** @param seed Writes initial data into the ensemble's directory before its first start. */
   create(options: LabOptions, seed?: (dir: string) => Promise<void>): Promise<Lab>;
   findApache(zookeeper: string | null): Promise<ApacheFound>;
   setStays(labId: string, stays: boolean): Promise<Lab>;
@@ -48,21 +47,20 @@ export interface LocalEnsembles {
   files(labId: string, serverId: number): Promise<LabFiles>;
   start(labId: string): Promise<Lab>;
   stop(labId: string): Promise<Lab>;
-  /** Does one thing to one server. */
   serverDo(action: ServerAction, labId: string, serverId: number): Promise<Lab>;
   remove(labId: string, typedName: string): Promise<void>;
   watch(on: boolean, caller: Caller): void;
-  /** Stops every server that does not stay, for the end of the app. */
+  /** Stops all servers except those set to keep running. Called when the app exits. */
   stopAll(): Promise<void>;
-  /** The profile of an ensemble one of whose servers started, ended or has another role. */
+  /** Emits an ensemble's profile id when one of its servers starts, exits or changes its role. */
   readonly moved: Event<string>;
   setController(controller: EnsembleController): void;
   getRuntime(labId: string): Promise<EnsembleRuntime>;
   /** Updates the profile and its open connections after a controller has added or removed servers. */
   syncMembers(labId: string): Promise<void>;
-  /** Whether the lab is open on it. */
+  /** Returns whether the ensemble has an open lab session. */
   readonly isOnStage: (labId: string) => boolean;
-  /** Whether none of its servers runs, and none failed. */
+  /** Returns whether none of the ensemble's servers is running and none has failed. */
   readonly isStopped: (labId: string) => boolean;
 }
 
@@ -76,16 +74,15 @@ export interface LabParts extends ClientParts {
   readonly tell: Tell;
   /** Called before the profile of an ensemble is removed. */
   readonly closeConnections: (profileId: string) => Promise<void>;
-  /** Called when the lab may have changed the members of an ensemble, before its profile is saved with them. */
+  /** Called when the Lab may have changed an ensemble's members, before its profile is updated. */
   readonly membersChanged: (profileId: string, connectString: string) => void;
 }
 
-/** The local servers of this app. */
 export function createLab(parts: LabParts): LocalEnsembles {
   return new Labs(parts);
 }
 
-/** An ensemble of the document, and its servers. */
+/** A stored ensemble, with its running servers and sample clients. */
 interface Held {
   stored: StoredEnsemble;
   readonly run: EnsembleRun;
@@ -96,7 +93,7 @@ class Labs implements LocalEnsembles {
   readonly #parts: LabParts;
   readonly #document: EnsembleDocument;
   readonly #held = new Map<string, Promise<Held>>();
-  /** Those that have been read. */
+  /** The entries that have finished loading. */
   readonly #known = new Set<Held>();
   readonly #poll: RolePoll;
   readonly moved = new Emitter<string>();
@@ -232,7 +229,7 @@ class Labs implements LocalEnsembles {
 
   async stopAll(): Promise<void> {
     this.#poll.stop();
-    // Servers that are to stay cannot stay behind the lab's proxy.
+    // Servers that should keep running are restarted without the Lab's proxy, which exits with the app.
     await Promise.allSettled(
       [...this.#known].map(async ({ stored, run }) => {
         const ran = run.isActive;
@@ -247,7 +244,7 @@ class Labs implements LocalEnsembles {
     await localServers.close();
   }
 
-  /** The clients first, so that what they hold ends with them and not with their sessions, at the next start. */
+  /** Stops the clients first. Otherwise their ephemeral znodes would linger after the next start. */
   async #stop({ run, clients }: Held): Promise<void> {
     await clients.stop();
     await run.stop();
@@ -258,9 +255,9 @@ class Labs implements LocalEnsembles {
     await run.leave();
   }
 
-  /** Servers that serve have their clients, if they were made so. */
+  /** Starts the sample clients if the ensemble is running and was created with the sample tree. */
   #enliven({ stored, run: { state, connectString }, clients }: Held): void {
-    // In the lanes they would drown what a person does.
+    // In the Lab's timeline, their requests would hide the user's own actions.
     if (this.#controller.has(stored.labId)) return;
     if (stored.clients && state === 'running' && connectString !== null) clients.start(connectString);
   }
@@ -271,7 +268,7 @@ class Labs implements LocalEnsembles {
     return this.#hold(found);
   }
 
-  /** Reads its files when it is asked for first. */
+  /** Returns the entry of an ensemble, and reads its files on first use. */
   #hold(stored: StoredEnsemble): Promise<Held> {
     const present = this.#held.get(stored.labId);
     if (present !== undefined) return present;
@@ -288,7 +285,7 @@ class Labs implements LocalEnsembles {
     const loaded = run.load().then(() => {
       this.#known.add(held);
       this.#enliven(held);
-      // Those that were found running have a role to tell.
+      // Poll the roles of any servers that were already running.
       this.#poll.moved();
       return held;
     });
@@ -321,7 +318,7 @@ class Labs implements LocalEnsembles {
     this.moved.emit(profileId);
   }
 
-  /** A port that somebody else had is another one now. */
+  /** Updates the saved connection, because a server moves to another port if its own is in use. */
   async #followPorts(held: Held): Promise<void> {
     const {
       stored,
@@ -349,7 +346,7 @@ class Labs implements LocalEnsembles {
     return this.#shown(held);
   }
 
-  /** @returns the folder to keep @throws UsageError NoZooKeeper or NoJava, saying where it was looked for */
+  /** Returns the ZooKeeper folder to store. @throws UsageError (NoZooKeeper, NoJava) with the searched paths. */
   async #checkedEngine(engine: EngineName, folder: string | null): Promise<string | null> {
     if (engine === 'embedded') return null;
     const { java, javaLooked, zookeeper, zookeeperLooked } = await this.findApache(folder);
@@ -363,7 +360,7 @@ class Labs implements LocalEnsembles {
     const { ports } = this.#parts;
     const text = await ports.readResource('sample-tree.json');
     const client = localClient(this.#parts, await run.look());
-    // Servers that are being stopped would be waited for as long as a session lasts.
+    // Close the client on cancel, or it would wait for the stopping servers until its session times out.
     const forget = onCancel(signal, () => void client.close());
     try {
       await plantSampleTree(client, text, ports.hash);

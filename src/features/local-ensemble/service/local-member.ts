@@ -1,6 +1,6 @@
 /**
- * One local server: its process, started here or found running, and what it said of itself. Must hold: a process that
- * ends by itself turns it to `failed`; one that is ended from here does not.
+ * One server of a local ensemble: its process, which was started here or adopted, and its last reported role. The
+ * server is marked `failed` if its process exits without being stopped from here.
  */
 
 import type { Lab, LabServer } from '../contract.ts';
@@ -22,7 +22,11 @@ export interface MemberParts {
   readonly askServer: AskServer;
   readonly dir: string;
   readonly how: () => LocalServerStart;
-  /** Called after every change of its state, not of what it says. @param was what it was before that */
+  /**
+   * Called after every change of the process state, but not when only the reported role changes.
+   *
+   * @param previousRole The server's role before the change.
+   */
   readonly changed: (member: LocalMember, was: LabServer['role']) => void;
 }
 
@@ -35,7 +39,7 @@ export class LocalMember {
   #failure: Lab['failure'] = null;
   #process: LocalServerProcess | null = null;
   #starting: Promise<void> | null = null;
-  /** How it is being ended from here. */
+  /** Set once the process is being terminated deliberately, so that its exit is not treated as a failure. */
   #ending: 'stopped' | 'killed' | null = null;
   #said: Said = NOTHING;
 
@@ -74,12 +78,16 @@ export class LocalMember {
     };
   }
 
-  /** As zoo.cfg says now. */
+  /** Takes the port from zoo.cfg, unless the server is running or starting. */
   placeAt(clientPort: number): void {
     if (this.#process === null && this.#starting === null) this.#clientPort = clientPort;
   }
 
-  /** Starts it unless it runs, and has it go on if it is paused; a start under way is joined. @throws UsageError LocalServerFailed */
+  /**
+   * Starts the server, or resumes it if it is paused. If a start is already in progress, it waits for that one.
+   *
+   * @throws UsageError (LocalServerFailed) if the server does not start.
+   */
   async start(): Promise<void> {
     if (this.#process !== null) return this.resume();
     this.#starting ??= this.#launch().finally(() => {
@@ -88,7 +96,11 @@ export class LocalMember {
     await this.#starting;
   }
 
-  /** Takes it up where an earlier start of the app left it running. @throws UsageError LocalServerFailed */
+  /**
+   * Adopts the server's process if an earlier run of the app left it running.
+   *
+   * @throws UsageError (LocalServerFailed) if the lookup fails.
+   */
   async adopt(): Promise<void> {
     const { localServers, dir, how } = this.#parts;
     let over = false;
@@ -102,12 +114,12 @@ export class LocalMember {
     this.#set(found.paused ? 'paused' : 'running', null);
   }
 
-  /** Counts for a process that runs, too. */
+  /** Sets whether the running process keeps running after the app exits. */
   setStays(stays: boolean): void {
     this.#process?.setStays(stays);
   }
 
-  /** @throws UsageError LocalServerFailed */
+  /** @throws UsageError (LocalServerFailed) if the process cannot be paused. */
   async pause(): Promise<void> {
     if (this.#process === null || this.#state !== 'running') return;
     await this.#process.pause();
@@ -120,9 +132,13 @@ export class LocalMember {
     this.#setRunning('running');
   }
 
-  /** Ends its process, if there is one. @param how killed: by SIGKILL */
+  /**
+   * Terminates the server's process, if there is one.
+   *
+   * @param how `stopped` for a clean shutdown, or `killed` for SIGKILL.
+   */
   async end(how: 'stopped' | 'killed'): Promise<void> {
-    // A process that is only being made cannot be ended yet.
+    // Wait for a start in progress, because its process cannot be terminated yet.
     await this.#starting?.catch(() => undefined);
     const process = this.#process;
     if (process !== null) {
@@ -133,17 +149,21 @@ export class LocalMember {
     }
   }
 
-  /** Its leader may be gone: what it said last counts no more. */
+  /** Discards the last reported role, because the leader may be gone. */
   forget(): void {
     this.#said = NOTHING;
   }
 
-  /** Asks it for its role. @returns whether it says something else than before */
+  /**
+   * Polls the server with `srvr`.
+   *
+   * @returns Whether its role or zxid has changed.
+   */
   async ask(): Promise<boolean> {
     const process = this.#process;
     if (process === null || this.#state !== 'running') return false;
     const said = await this.#answer(process.clientPort);
-    // Of another process, or of none.
+    // Discard the reply if the process exited, was paused or was replaced in the meantime.
     if (this.#process !== process || this.#state !== ('running' as LabServer['state'])) return false;
     const { role, zxid } = this.#said;
     this.#said = said;
@@ -172,15 +192,15 @@ export class LocalMember {
         end = exit;
         this.#ended(exit);
       });
-      // It may have ended between listening and now.
+      // The process may have exited after it started listening.
       if (end !== null) throw this.#failedWith(end);
       this.#process = process;
       this.#clientPort = process.clientPort;
-      // What was chosen while it started.
+      // Apply the option again, because the user may have changed it during the start.
       process.setStays(how().stays);
       this.#set('running', null);
     } catch (error) {
-      // A server that ended while it was waited for has told why.
+      // If the server exited during the start, keep the failure that its exit has already recorded.
       this.#set('failed', this.#failure ?? toFailure(error));
       throw error;
     }
@@ -199,7 +219,7 @@ export class LocalMember {
     return new UsageError('LocalServerFailed', text, reason);
   }
 
-  /** Unless it has ended meanwhile. */
+  /** Sets the state, unless the process has exited in the meantime. */
   #setRunning(state: 'running' | 'paused'): void {
     if (this.#process !== null) this.#set(state, null);
   }

@@ -1,4 +1,4 @@
-/** The saved connection of a local ensemble: it follows the ports. */
+/** Keeps the saved connection of a local ensemble in sync with its client ports. */
 
 import { parseConnectString } from '../../../core/client/connect-string.ts';
 import { PROFILE_DEFAULTS, type Profile } from '../../../app/contract/connections.ts';
@@ -11,10 +11,10 @@ export interface LabOwner {
 }
 
 /**
- * Saves the profile with these servers, keeping all else that stands in it; one that was removed is made anew.
+ * Updates the servers in the ensemble's profile and keeps all its other settings. A deleted profile is recreated.
  *
- * @param servers the connect string, without a chroot
- * @returns its id
+ * @param servers The connect string, without a chroot.
+ * @returns The id of the profile.
  */
 export async function keepProfile(
   profiles: ProfilesService,

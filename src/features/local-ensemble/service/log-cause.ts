@@ -1,14 +1,14 @@
-/** The line of a server's log that says why it ended, as far as one can be told from the others. */
+/** Picks the line of a server's log that most likely explains why it exited. */
 
 const CAUSE_CHARS_MAX = 400;
-/** What Java says after each reason not to start. */
+/** The generic lines that the JVM prints after every specific reason for failing to start. */
 const JVM_REFRAIN = /^Error: (Could not create the Java Virtual Machine|A fatal exception has occurred)/m;
-/** Not what a server says of its everyday work, which a local server logs as well. */
+/** Matches the embedded server's log lines, except its routine info and debug output. */
 const OWN = /^zooscope: (?!(?:info|debug): )/;
 
 /**
- * @param logTail of the embedded server or of Apache's
- * @returns one line without its full stop, cut when it is long; null when none looks like a reason
+ * @param logTail The end of the log of the embedded server or of Apache ZooKeeper.
+ * @returns One line without its final period, truncated if it is long. Null if no line looks like a cause.
  */
 export function logCause(logTail: string): string | null {
   const lines = logTail
@@ -18,7 +18,7 @@ export function logCause(logTail: string): string | null {
   const last = (pattern: RegExp): string | undefined => lines.filter((line) => pattern.test(line)).at(-1);
   const own = last(OWN)?.replace(OWN, '');
   const java = last(/^Caused by: /) ?? last(/^([\w$]+\.)+[\w$]*(Exception|Error)\b/) ?? last(/ ERROR |\bError\b/);
-  // A Java that does not take its options says which one before it says that it does not start.
+  // A JVM that rejects an option names it just before its generic startup error.
   const option = JVM_REFRAIN.test(logTail) ? lines.at(-1) : undefined;
   const cause = (own ?? option ?? java)?.replace(/\.$/, '');
   if (cause === undefined) return null;

@@ -2,11 +2,10 @@
 
 import type { ApacheFound, EngineName, LabFiles } from '../contract.ts';
 
-/** How a server process ended. */
 export interface LocalServerExit {
   readonly code: number | null;
   readonly signal: string | null;
-  /** The last lines it printed, at most a few kB. */
+  /** The last lines that the process printed, at most a few kB. */
   readonly logTail: string;
 }
 
@@ -15,26 +14,26 @@ export interface LocalServerProcess {
   readonly pid: number;
   /** On 127.0.0.1. */
   readonly clientPort: number;
-  /** SIGTERM, then harder; resolves when the process is gone. Safe to call twice. */
+  /** Sends SIGTERM, then SIGKILL if needed. Resolves when the process has exited. Safe to call twice. */
   stop(): Promise<void>;
-  /** SIGKILL; resolves when the process is gone. Safe to call twice. */
+  /** Sends SIGKILL, and resolves when the process has exited. Safe to call twice. */
   kill(): Promise<void>;
-  /** SIGSTOP. @throws UsageError `LocalServerFailed` where the system has no such signal */
+  /** Sends SIGSTOP. @throws UsageError `LocalServerFailed` if the platform has no such signal. */
   pause(): Promise<void>;
   /** SIGCONT. */
   resume(): Promise<void>;
-  /** Whether it goes on when this app ends, however that ends. Counts at once. */
+  /** Sets whether the server keeps running after the app exits or crashes. Takes effect immediately. */
   setStays(stays: boolean): void;
 }
 
-/** One that an earlier start of the app left running. */
+/** A local server that an earlier run of the app left running. */
 export interface FoundLocalServer extends LocalServerProcess {
   readonly paused: boolean;
 }
 
-/** One server of a directory, as its zoo.cfg says. */
+/** One server of a local ensemble, as configured in its zoo.cfg. */
 export interface LocalServerPlace {
-  /** From 1, as in `myid`. */
+  /** The server id from `myid`, starting at 1. */
   readonly id: number;
   /** On 127.0.0.1. */
   readonly clientPort: number;
@@ -42,53 +41,51 @@ export interface LocalServerPlace {
 }
 
 export interface LocalServersShape {
-  /** Those that vote; one stands alone. */
+  /** The number of voting servers. A single server runs standalone. */
   readonly servers: number;
   readonly observers: number;
-  /** Of the first; null: any that are free. */
+  /** The client port of the first server, or null to use any free ports. */
   readonly clientPort: number | null;
 }
 
-/** How a server is started. */
 export interface LocalServerStart {
   readonly engine: EngineName;
-  /** Where Apache ZooKeeper is; null: it is looked for. */
+  /** The Apache ZooKeeper installation directory, or null to search for one. */
   readonly zookeeper: string | null;
   readonly stays: boolean;
-  /** Whether another client port may be taken when somebody else has the one of its zoo.cfg. */
+  /** Whether to choose another client port if the one in zoo.cfg is in use. */
   readonly movesPort: boolean;
-  /** On the lab's stage: the ports of a server's proxy, and for its events. */
+  /** Returns a server's proxy port and event port. Set only during a Lab session. */
   readonly staged?: (id: number) => Promise<{ readonly proxy: number; readonly events: number }>;
 }
 
 /**
- * Servers as processes of their own: a directory for each ensemble (or server alone), and in it one for each server,
- * with a zoo.cfg.
+ * Runs local ZooKeeper servers as separate processes. Each ensemble or standalone server has a directory, which
+ * contains one subdirectory with a zoo.cfg per server.
  */
 export interface LocalServers {
   /**
-   * Makes a directory: a zoo.cfg on free loopback ports for each server, `myid` where there are several, empty data
-   * directories.
+   * Creates the directory of an ensemble. Each server gets a zoo.cfg with free loopback ports, an empty data directory
+   * and, unless it is standalone, a `myid` file. Nothing is left behind on failure.
    *
-   * @param labId unique; letters and digits
-   * @returns the directory, absolute
-   * @throws UsageError `PortTaken` when a port that was asked for is, `FileFailed` when the disk refuses; nothing is left
-   *   of it then
+   * @param labId A unique id that consists of letters and digits.
+   * @returns The absolute path of the directory.
+   * @throws UsageError `PortTaken` if a requested port is in use, or `FileFailed` on a disk error.
    */
   create(labId: string, shape: LocalServersShape): Promise<{ readonly dir: string }>;
   /**
-   * The servers of a directory, by id.
+   * Returns the servers of an ensemble directory, ordered by id.
    *
-   * @throws UsageError `LocalServerFailed` when its files cannot be read
+   * @throws UsageError `LocalServerFailed` if its files cannot be read.
    */
   read(dir: string): Promise<readonly LocalServerPlace[]>;
   /**
-   * Starts one server of a directory. Resolves when its client port accepts connections; picks another client port
-   * (and writes it to zoo.cfg) when the configured one is taken and may be moved.
+   * Starts one server, and resolves when its client port accepts connections. If that port is in use and `movesPort` is
+   * set, another port is chosen and written to zoo.cfg.
    *
-   * @param onExit called once when the process ends, also after stop()
-   * @throws UsageError `LocalServerFailed`, its message ending with the tail of the log, when it ends before it listens;
-   *   `PortTaken`; `NoZooKeeper` or `NoJava`, saying where it was looked for
+   * @param onExit Called once when the process exits, also after `stop()`.
+   * @throws UsageError `LocalServerFailed` with the end of the log if the server exits before it listens, `PortTaken`,
+   *   or `NoZooKeeper` or `NoJava` with the locations that were searched.
    */
   start(
     dir: string,
@@ -97,11 +94,11 @@ export interface LocalServers {
     onExit: (exit: LocalServerExit) => void,
   ): Promise<LocalServerProcess>;
   /**
-   * Takes up a server that runs although this app did not start it since it began. A process that only has the number
-   * of one is left alone.
+   * Adopts a server that is running but was not started by this run of the app. An unrelated process that only has the
+   * server's former pid is ignored.
    *
-   * @param onExit called once when the process ends, also after stop(); its code and signal are not known
-   * @returns null when it does not run
+   * @param onExit Called once when the process exits, also after `stop()`. Its code and signal are unknown.
+   * @returns null if the server is not running.
    */
   find(
     dir: string,
@@ -109,29 +106,29 @@ export interface LocalServers {
     stays: boolean,
     onExit: (exit: LocalServerExit) => void,
   ): Promise<FoundLocalServer | null>;
-  /** What a person may want to read of a server. @throws UsageError `LocalServerFailed` when its files cannot be read */
+  /** Returns a server's files for display. @throws UsageError `LocalServerFailed` if they cannot be read. */
   files(dir: string, id: number): Promise<LabFiles>;
-  /** What Apache's servers need. @param zookeeper a folder of a person's choice: then nothing else is looked at */
+  /** Locates Apache ZooKeeper and Java. @param zookeeper If not null, only this folder is searched. */
   findApache(zookeeper: string | null): Promise<ApacheFound>;
-  /** Removes a directory with all data. @throws UsageError `LocalServerFailed` when it is in use, or not one made here */
+  /** Deletes an ensemble directory. @throws UsageError `LocalServerFailed` if it is in use or not this app's. */
   remove(dir: string): Promise<void>;
-  /** Lets go of all: those that stay go on, the others end. */
+  /** Stops all servers except those that are set to outlive the app. */
   close(): Promise<void>;
 }
 
-/** Small clients that live in the sample tree: they hold a lock, stand for election, register services. */
+/** A process with demo clients for the sample tree. They hold a lock, join an election and register services. */
 export interface SampleClients {
-  /** Their sessions are closed, if the servers still answer; resolves when their process is gone. Safe to call twice. */
+  /** Closes the clients' sessions if possible, and resolves when the process has exited. Safe to call twice. */
   stop(): Promise<void>;
 }
 
 export interface LocalEnsemblePorts {
   readonly localServers: LocalServers;
   /**
-   * Starts them as a process of their own, which ends with this one, however that ends. One that cannot be started, or
-   * ends by itself, is missed without harm. Left out: nobody lives in sample trees.
+   * Starts the sample clients in a child process that always ends with this one. It is harmless if that process fails
+   * to start or exits early. If omitted, sample trees have no clients.
    */
   readonly startSampleClients?: (connectString: string) => SampleClients;
-  /** The text of a file of resources/. */
+  /** Reads a text file from the app's resources. */
   readonly readResource: (name: 'sample-tree.json') => Promise<string>;
 }

@@ -6,7 +6,7 @@ import { localEnsembleHandlers } from './local-ensemble-handlers.ts';
 import { createLab, LOCAL_ENSEMBLES, type LocalEnsembles } from './local-ensembles.ts';
 import type { LocalEnsemblePorts } from './ports.ts';
 
-/** Three servers with the sample tree, which end with the app. */
+/** The local ensemble for the first run: three servers with the sample tree, which stop when the app exits. */
 const FIRST_RUN: LabOptions = {
   name: null,
   servers: 3,
@@ -32,7 +32,7 @@ export function createLocalEnsembleFeature(ports: LocalEnsemblePorts): BackendFe
         membersChanged: (profileId, servers) => connections.takeServers(profileId, servers),
       });
       registry.provide(LOCAL_ENSEMBLES, ensembles);
-      // Somebody looks at the panel while a server of theirs is killed.
+      // Update the cluster panel immediately when the user starts or kills a local server.
       ensembles.moved.on((profileId) => cluster.hurry(profileId));
       hooks.onBeforeConnect(labStarter(ensembles, profiles));
       hooks.setFirstRun(async () => (await ensembles.create(FIRST_RUN)).profileId);
@@ -42,7 +42,10 @@ export function createLocalEnsembleFeature(ports: LocalEnsemblePorts): BackendFe
   });
 }
 
-/** A connection to local servers starts them first, unless some run: those that do not may be ended on purpose. */
+/**
+ * Returns a hook that starts a profile's local ensemble before connecting. It does nothing if any server is running,
+ * because the others may have been stopped on purpose.
+ */
 function labStarter(lab: LocalEnsembles, profiles: ProfilesService) {
   return async (profile: Profile): Promise<Profile> => {
     const { labId, id } = profile;

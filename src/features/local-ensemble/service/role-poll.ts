@@ -1,14 +1,14 @@
 /**
- * When local servers are asked for their roles: quickly after something moved, until there is a leader again; slowly
- * while a view shows them; else not at all. Must hold: one round at a time, and an end to the quick ones.
+ * Schedules the polling of local servers for their roles. It polls quickly for a limited time after a change until
+ * there is a leader, slowly while a view shows the servers, and otherwise not at all. Polls never overlap.
  */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
 import type { Caller } from '../../../app/service/context.ts';
 
-/** While a leader is being found. */
+/** The poll interval during a leader election. */
 const QUICK_MS = 150;
-/** How long that may take before it counts as a state to stay: too few servers. */
+/** Fast polling ends after this time, because an ensemble with too few servers never elects a leader. */
 const UNSETTLED_MS = 15_000;
 const WATCHED_MS = 2_000;
 
@@ -20,12 +20,12 @@ export interface Asked {
 
 export interface RolePoll {
   watch(on: boolean, caller: Caller): void;
-  /** A server started, ended, or has another role. */
+  /** Reports that a server has started, exited or changed its role. */
   moved(): void;
   stop(): void;
 }
 
-/** @param all those that may have to be asked */
+/** @param getTargets Returns all ensembles that may need polling. */
 export function createRolePoll(clock: Clock, all: () => readonly Asked[]): RolePoll {
   return new Poll(clock, all);
 }

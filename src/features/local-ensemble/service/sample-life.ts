@@ -1,4 +1,6 @@
-/** The small clients of one ensemble's sample tree. Must hold: they are there only while its servers run, and once. */
+/**
+ * Runs the demo clients of an ensemble's sample tree. They run only while its servers do, and are never started twice.
+ */
 
 import type { SampleClients, LocalEnsemblePorts } from './ports.ts';
 
@@ -6,17 +8,21 @@ export class SampleLife {
   readonly #start: LocalEnsemblePorts['startSampleClients'];
   #running: SampleClients | null = null;
 
-  /** @param start left out: there are none */
+  /** @param start Starts the clients. If it is undefined, no clients run. */
   constructor(start: LocalEnsemblePorts['startSampleClients']) {
     this.#start = start;
   }
 
-  /** Starts them, unless they are there. @param connectString of servers that serve */
+  /**
+   * Starts the clients, unless they are already running.
+   *
+   * @param connectString The addresses of servers that are serving.
+   */
   start(connectString: string): void {
     this.#running ??= this.#start?.(connectString) ?? null;
   }
 
-  /** Resolves when they are gone. */
+  /** Resolves when the clients have stopped. */
   async stop(): Promise<void> {
     const running = this.#running;
     this.#running = null;

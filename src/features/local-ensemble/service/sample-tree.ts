@@ -1,7 +1,4 @@
-/**
- * The sample tree of a fresh local server: read from resources/sample-tree.json, written through the client. In: the
- * file's text. Out: nodes on a server, parents before children.
- */
+/** Parses the bundled sample-tree.json and writes its znodes to a new local server, parents before children. */
 
 import * as v from 'valibot';
 import { fromHex } from '../../../core/base/bytes.ts';
@@ -22,24 +19,24 @@ const Entry = v.object({
   perms: v.string(),
   scheme: v.string(),
   id: v.optional(v.string(), ''),
-  /** For digest: the id is made of this and `id`, the user. */
+  /** For the digest scheme, the ACL id is computed from this password and the user name in `id`. */
   password: v.optional(v.string()),
 });
 
 const Node = v.object({
   path: v.string(),
-  /** At most one of these; none: null data. */
+  /** At most one of `text`, `lines`, `json` and `hex` is given. Without any, the data is null. */
   text: v.optional(v.string()),
   lines: v.optional(v.array(v.string())),
   json: v.optional(v.unknown()),
   hex: v.optional(v.pipe(v.string(), v.regex(/^([0-9a-f]{2})*$/i))),
   sequential: v.optional(v.boolean(), false),
-  /** Removed by the server when its last child is gone. */
+  /** The server deletes a container znode when its last child is deleted. */
   container: v.optional(v.boolean(), false),
-  /** Removed by the server when it was not changed for so long and has no children. */
+  /** The server deletes a TTL znode if it has no children and has not been modified for this long. */
   ttlSeconds: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1))),
   acl: v.optional(v.array(Entry)),
-  /** Written this many times; `#` in path and text is the number, from 1. */
+  /** The number of copies to create. `#` in the path and text is replaced by the copy's number, starting at 1. */
   copies: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(COPIES_MAX))),
 });
 type Node = v.InferOutput<typeof Node>;
@@ -51,14 +48,14 @@ export interface SampleNode {
   readonly data: Uint8Array | null;
   readonly mode: CreateMode;
   readonly acl: readonly Acl[];
-  /** Of a TTL node. */
+  /** The TTL in milliseconds, or null if this is not a TTL znode. */
   readonly ttlMs: bigint | null;
 }
 
 /**
- * Reads the file.
+ * Parses the sample tree file into the znodes to create.
  *
- * @throws UsageError BadSampleTree, naming what is wrong
+ * @throws UsageError (BadSampleTree), which names the problem.
  */
 export async function parseSampleTree(text: string, hash: Hash): Promise<SampleNode[]> {
   const result = v.safeParse(SampleTree, parseJson(text));
@@ -79,11 +76,11 @@ export async function parseSampleTree(text: string, hash: Hash): Promise<SampleN
 }
 
 /**
- * Writes the tree of the file, unless it was planted before.
+ * Writes the sample tree, unless its first znode already exists.
  *
- * @param text of resources/sample-tree.json
- * @returns whether it did
- * @throws UsageError BadSampleTree; a ZooError, when the servers do not take it
+ * @param text The contents of sample-tree.json.
+ * @returns Whether the tree was written.
+ * @throws UsageError (BadSampleTree), or a ZooError if the servers reject a write.
  */
 export async function plantSampleTree(client: ZooKeeper, text: string, hash: Hash): Promise<boolean> {
   const nodes = await parseSampleTree(text, hash);
@@ -94,13 +91,14 @@ export async function plantSampleTree(client: ZooKeeper, text: string, hash: Has
 }
 
 /**
- * Writes the nodes, in order and pipelined. A node that is there already is left as it is, and one of a kind that the
- * server does not know (TTL nodes need extendedTypesEnabled) is left out.
+ * Creates the znodes in order, with pipelined requests. Existing znodes are left unchanged, and TTL znodes are skipped
+ * if the server lacks extendedTypesEnabled.
  *
- * @throws what the client throws
+ * @throws Any other error of the client.
  */
 export async function writeSampleTree(client: ZooKeeper, nodes: readonly SampleNode[]): Promise<void> {
-  // A session's requests are carried out in the order sent: no need to wait for a parent before its children.
+  // A session's requests are executed in the order sent, so there is no need to wait for a parent before creating its
+  // children.
   await Promise.all(
     nodes.map(async ({ path, data, mode, acl, ttlMs }) => {
       try {
@@ -114,7 +112,7 @@ export async function writeSampleTree(client: ZooKeeper, nodes: readonly SampleN
   );
 }
 
-/** @throws UsageError BadSampleTree when it should be of several kinds at once */
+/** @throws UsageError (BadSampleTree) if more than one of `sequential`, `container` and `ttlSeconds` is set. */
 function modeOf({ path, sequential, container, ttlSeconds }: Node): CreateMode {
   if ([sequential, container, ttlSeconds !== undefined].filter(Boolean).length > 1)
     throw bad(`${path}: a node is of one kind`);

@@ -22,9 +22,9 @@ const StoredEnsembleSchema = v.object({
   engine: v.optional(v.picklist(LAB_ENGINES), 'embedded'),
   zookeeper: v.optional(v.nullable(v.string()), null),
   stays: v.optional(v.boolean(), false),
-  /** A person chose the client ports: they are not moved. */
+  /** Whether the user chose the client ports, in which case they are never changed automatically. */
   ownPorts: v.optional(v.boolean(), false),
-  /** It was made with the sample tree, in which small clients live. */
+  /** Whether the ensemble was created with the sample tree, and so runs the sample clients. */
   clients: v.optional(v.boolean(), false),
 });
 const StoredLabs = v.object({ servers: v.array(StoredEnsembleSchema) });
@@ -43,8 +43,8 @@ export function openEnsembleDocument(ports: Ports, notices: Notices): EnsembleDo
 /**
  * Saves a newly created ensemble and a profile for it. If that fails, its directory and profile are removed.
  *
- * @returns the ensemble with the ID of its profile
- * @throws UsageError StoreFailed, TooManyLabs
+ * @returns The ensemble, with the id of its profile.
+ * @throws UsageError (StoreFailed, TooManyLabs).
  */
 export async function saveNewEnsemble(
   { ports, profiles }: { readonly ports: Ports & LocalEnsemblePorts; readonly profiles: ProfilesService },
@@ -60,7 +60,7 @@ export async function saveNewEnsemble(
       profileId: await keepProfile(profiles, made, localConnectString(places.map(({ clientPort }) => clientPort))),
     };
     await document.update(({ servers }) => {
-      // Others may have been made meanwhile.
+      // Check the limit again, because other ensembles may have been created in the meantime.
       checkEnsembleLimit(servers);
       return { servers: [...servers, stored] };
     });

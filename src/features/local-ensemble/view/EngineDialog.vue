@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Whose servers run on the files of a local ensemble from its next start on. */
+/**
+ * Selects the server implementation, embedded or Apache ZooKeeper, that a local ensemble uses from its next start. The
+ * data files stay the same.
+ */
 import { computed, ref } from 'vue';
 import type { EngineName, Lab } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Whose servers: embedded, or Apache ZooKeeper's with what was found of it; what is missing is said with where it was looked for. */
+/**
+ * Selects the embedded server or Apache ZooKeeper. For Apache ZooKeeper, it shows the detected installation and Java
+ * runtime, or the paths that were searched without success.
+ */
 import { CircleCheck, CircleX } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import type { ApacheFound, EngineName } from '../contract.ts';
@@ -14,9 +17,9 @@ import Spinner from '../../../app/view/components/base/Spinner.vue';
 
 const { disabled = false } = defineProps<{ disabled?: boolean | undefined }>();
 const engine = defineModel<EngineName>('engine', { required: true });
-/** Empty: it is looked for. */
+/** The Apache ZooKeeper installation directory. If it is empty, the directory is detected automatically. */
 const folder = defineModel<string>('folder', { required: true });
-/** Whether it could be started as far as one can see. */
+/** The `ready` event reports whether everything that the selected engine needs was found. */
 const emit = defineEmits<{ ready: [is: boolean] }>();
 const { t } = useText();
 const store = useLocalEnsemblesStore();

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** One local ensemble: a click on its name opens it, its menu does the rest; below it, its servers. */
+/**
+ * Shows one local ensemble with its servers. Clicking the name opens a connection, and the menu has the other actions.
+ */
 import { Cog, Ellipsis, FolderOpen, FolderSearch, Link2, Pin, Play, Square, Trash2, X } from '@lucide/vue';
 import { computed } from 'vue';
 import type { Lab } from '../contract.ts';
@@ -31,15 +33,15 @@ const app = useAppStore();
 const ensembles = useHealthStore();
 
 const starting = computed(() => lab.state === 'starting');
-/** All of it is being started; a click ends that. */
+/** The user can cancel a start only while the whole ensemble is starting. */
 const cancellable = computed(() => starting.value && lab.phase !== null);
 const runs = computed(() =>
   lab.servers.some(({ state }) => state === 'running' || state === 'paused' || state === 'starting'),
 );
 const missing = computed(() => lab.servers.some(({ state }) => state !== 'running' && state !== 'starting'));
-/** Of servers that need each other. */
+/** The quorum health. It is null for a standalone server and during startup. */
 const ensemble = computed(() => (lab.servers.length > 1 && lab.phase === null ? ensembles.ofLab(lab) : null));
-/** A lost majority is said in the line below. */
+/** A lost quorum is shown as `running` here, because the health line below reports it. */
 const state = computed(() => (ensemble.value !== null && lab.state === 'noQuorum' ? 'running' : lab.state));
 const what = computed(() => (lab.phase === null ? t(`localEnsemble.state.${state.value}`) : t(`localEnsemble.phase.${lab.phase}`)));
 const menu = computed<MenuItem[]>(() => {
@@ -157,7 +159,7 @@ const menu = computed<MenuItem[]>(() => {
   min-height: 24px;
 }
 
-/* As wide as the light whose place it takes. */
+/* Makes the spinner as wide as the status dot that it replaces. */
 .spinner {
   margin-inline: -1px;
 }

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Local servers and ensembles: made with one click, listed with the role of each server. */
+/**
+ * The start page section for local servers and ensembles. It creates them with one click, and lists each server with
+ * its role.
+ */
 import { Play, Plus, SlidersHorizontal, Waypoints } from '@lucide/vue';
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue';
 import type { Lab, LabOptions } from '../contract.ts';
@@ -19,7 +22,7 @@ import NewEnsembleDialog from './NewEnsembleDialog.vue';
 import RemoveEnsembleDialog from './RemoveEnsembleDialog.vue';
 
 const { asksAtOnce = false } = defineProps<{
-  /** Opens with the question for options. */
+  /** Whether to open the options dialog immediately. */
   asksAtOnce?: boolean;
 }>();
 const emit = defineEmits<{ create: [servers: 1 | 3] }>();
@@ -31,11 +34,11 @@ const workbench = useWorkbenchStore();
 const stopping = ref<Lab | null>(null);
 const removing = ref<Lab | null>(null);
 const switching = ref<Lab | null>(null);
-/** Asks for the options, beginning with so many servers. */
+/** The initial server count for the options dialog, or null while the dialog is closed. */
 const asking = ref<number | null>(asksAtOnce ? DEFAULT_OPTIONS.servers : null);
 const refused = shallowRef<Failure | null>(null);
 const knownFolder = computed(() => store.labs.find(({ zookeeper }) => zookeeper !== null)?.zookeeper ?? null);
-/** Before it is in the list. */
+/** Whether an ensemble is being created but does not appear in the list yet. */
 const making = computed(() => store.creating !== null && store.labs.every(({ state }) => state !== 'starting'));
 
 async function attempt(doing: string, work: () => Promise<unknown>): Promise<void> {
@@ -46,7 +49,7 @@ async function attempt(doing: string, work: () => Promise<unknown>): Promise<voi
   }
 }
 
-/** Why it failed is said in the list. */
+/** Starts an ensemble. Failures that the list already shows are not repeated in a toast. */
 async function start({ labId }: Lab): Promise<void> {
   await attempt(t('localEnsemble.startFailed'), () =>
     store.run(labId).catch((thrown: unknown) => {
@@ -61,7 +64,10 @@ async function stop(): Promise<void> {
   if (lab !== null) await attempt(t('localEnsemble.stopFailed'), () => store.stop(lab.labId));
 }
 
-/** What goes wrong before anything is made is said where it was asked for; later, in the list. */
+/**
+ * Creates and opens an ensemble. A failure is shown in the options dialog while that is still open, and otherwise in a
+ * toast.
+ */
 async function create(options: LabOptions): Promise<void> {
   refused.value = null;
   try {
@@ -141,7 +147,7 @@ onBeforeUnmount(store.leave);
       </li>
     </ul>
     <p v-else class="note">{{ t('localEnsemble.empty') }}</p>
-    <!-- Where there is one, it is started at its own button: another one is made on purpose. -->
+    <!-- This is a secondary button, because the user usually wants to start an existing ensemble from its own card. -->
     <Button
       v-if="store.labs.length > 0"
       class="another"

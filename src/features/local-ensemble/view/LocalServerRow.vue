@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One server of a local ensemble: what it is now, where it listens, and its menu. */
+/** Shows one server of a local ensemble with its state, client port and menu. */
 import { Crown, Ellipsis } from '@lucide/vue';
 import { computed } from 'vue';
 import type { Lab, LabServer } from '../contract.ts';
@@ -15,7 +15,7 @@ const { lab, server } = defineProps<{ lab: Lab; server: LabServer }>();
 const { t } = useText();
 const menuOf = useServerMenu(true);
 const menu = computed(() => menuOf(lab, server));
-/** Its role; without one, why it has none. */
+/** The server's role, or the reason why it has none. */
 const what = computed(() => {
   if (server.state !== 'running') return t(`localEnsemble.serverState.${server.state}`);
   return server.role === null

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a local ensemble is to be like, before it is made. One click without it makes the same with these defaults. */
+/** Prompts for the options of a new local ensemble. The one-click buttons use the same defaults. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import type { EngineName, LabOptions } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
@@ -18,9 +18,9 @@ import StaysChoice from './StaysChoice.vue';
 const { busy, failure, knownFolder, asked } = defineProps<{
   busy: boolean;
   failure: Failure | null;
-  /** Where Apache ZooKeeper is, as it was chosen for another one. */
+  /** The Apache ZooKeeper directory that another local ensemble already uses, if any. */
   knownFolder: string | null;
-  /** So many servers are chosen at first. */
+  /** The initially selected number of servers. */
   asked: number;
 }>();
 const emit = defineEmits<{ create: [options: LabOptions]; close: [] }>();
@@ -36,7 +36,7 @@ const engine = ref<EngineName>(DEFAULT_OPTIONS.engine);
 const folder = ref<string>(knownFolder ?? '');
 const app = useAppStore();
 const stays = ref<boolean>(DEFAULT_OPTIONS.stays);
-/** A second ensemble is for one's own nodes. */
+/** Only the first ensemble gets sample data by default. Later ones are usually for the user's own data. */
 const sampleTree = ref<boolean>(useLocalEnsemblesStore().labs.length === 0);
 const engineReady = ref<boolean>(true);
 
@@ -56,7 +56,7 @@ const portHint = computed(() => {
   return count.value === 1 ? t('localEnsemble.portHintOne') : t('localEnsemble.portHintLast', { last: firstPort.value + count.value - 1 });
 });
 const note = useTemplateRef<HTMLElement>('note');
-// On a low screen it would be below what is seen.
+// Scroll to the error, which could be out of view on a small screen.
 watch(note, (shown) => shown?.scrollIntoView({ block: 'nearest' }), { flush: 'post' });
 const ready = computed(
   () => portProblem.value === undefined && engineReady.value && name.value.trim().length <= NAME_MAX,

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Deletes a local ensemble with its data, once its name has been typed. */
+/** Deletes a local ensemble and its data after the user has typed its name. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import type { Lab } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -23,7 +23,7 @@ const open = computed({ get: () => true, set: (next) => next || busy.value || em
 
 async function remove(): Promise<void> {
   if (busy.value || typed.value !== lab.name) return;
-  // The event that it is gone may come before the answer.
+  // Copy these fields first, because the removal event may arrive before the reply.
   const { labId, name } = lab;
   await attempt(async () => {
     await store.remove(labId, typed.value);

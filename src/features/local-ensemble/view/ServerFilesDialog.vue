@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The log of a local server as it grows, and its configuration: for reading. */
+/** Shows the live log and the configuration of a local server, both read-only. */
 import { Copy } from '@lucide/vue';
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
@@ -21,7 +21,7 @@ const { t } = useText();
 const copyText = useCopy();
 const store = useLocalEnsemblesStore();
 
-/** A file of this machine, while somebody reads it. */
+/** Frequent polling is cheap, because the files are local and are polled only while the dialog is open. */
 const READ_EVERY_MS = 1_500;
 const AT_END_PX = 24;
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
@@ -40,7 +40,7 @@ let over = false;
 let timer: ReturnType<typeof setTimeout> | undefined;
 async function read(): Promise<void> {
   const area = logArea.value;
-  // Whoever reads further up is not moved away.
+  // Do not scroll to the end if the user has scrolled up.
   const follows = area === null || area.scrollHeight - area.scrollTop - area.clientHeight < AT_END_PX;
   try {
     const now = await store.files(labId, serverId);

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Why a local server failed, small enough for the list of servers; its log is one click away. */
+/** A compact note in the server list that explains why a local server failed, with a button that opens its log. */
 import { computed } from 'vue';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -14,13 +14,13 @@ const {
 } = defineProps<{
   labId: string;
   failure: Failure;
-  /** Whose failure it is; else it may say that itself. */
+  /** The ID of the failed server. It defaults to the ID in the failure's parameters. */
   serverId?: number | undefined;
 }>();
 const { t } = useText();
 const dialogs = useDialogsStore();
 const whose = computed(() => serverId ?? failure.reason?.params['id']);
-/** Its hint is where to find the log. */
+/** The hint only says where to find the log, so it is removed when the log button is shown. */
 const shown = computed<Failure>(() =>
   typeof whose.value === 'number' && failure.hint === 'hint.localServer' ? { ...failure, hint: null } : failure,
 );

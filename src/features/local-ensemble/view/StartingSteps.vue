@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Local servers on their way, each step ticked off. */
+/** Shows the start-up of a local ensemble as a checklist of steps. */
 import { Circle, CircleCheck } from '@lucide/vue';
 import { computed } from 'vue';
 import type { Lab } from '../contract.ts';

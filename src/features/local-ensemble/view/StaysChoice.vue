@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What becomes of the servers when the app ends, and what that means in full. */
+/** Selects whether the servers keep running after the app exits, and explains the consequences. */
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Choices from '../../../app/view/components/base/Choices.vue';

@@ -1,4 +1,4 @@
-/** Local servers and ensembles, on the start page and in the cluster panel. */
+/** Messages for local servers and ensembles, on the start page and in the cluster panel. */
 
 export const lab = {
   title: 'Local servers',
@@ -32,7 +32,7 @@ export const lab = {
     killed: 'killed',
     failed: 'failed',
   },
-  /** In the cluster panel, in place of what it said before. */
+  /** Shown in the cluster panel instead of the usual status when a local server is not serving. */
   endedHere: {
     starting: 'It is being started.',
     stopped: 'Stopped from here.',
@@ -135,7 +135,7 @@ export const lab = {
   stopFailed: 'The stop did not succeed',
   killFailed: 'The server could not be killed',
   deleteFailed: 'It could not be deleted',
-  /** Above the tree, in place of what the sockets say. */
+  /** Shown above the tree instead of the socket error when the local servers are unavailable. */
   banner: {
     stopped: 'Its local servers are stopped. What is shown is as it was last read.',
     starting: 'Its local servers are being started.',

@@ -6,7 +6,10 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 
-/** Why it failed is said on the start page as well, which is not on screen. */
+/**
+ * Starts the local ensemble. A failure is shown in a toast, because the start page, which also reports it, is not
+ * visible.
+ */
 async function startServers(labId: string): Promise<void> {
   try {
     await useLocalEnsemblesStore().run(labId);

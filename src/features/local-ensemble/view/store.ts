@@ -1,4 +1,4 @@
-/** Local servers and ensembles that this app made, and what can be done with them. */
+/** Holds the local servers and ensembles that this app created, and provides the actions on them. */
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
@@ -9,7 +9,7 @@ import { backend, failureOf } from '../../../app/view/stores/backend.ts';
 import { DEFAULT_LAYOUT, loadLayout, saveLayout } from '../../../app/view/stores/layout.ts';
 import { deleteEntry, setEntry } from '../../../app/view/stores/map-ref.ts';
 
-/** What one click makes. */
+/** The options that the one-click buttons use. */
 export const DEFAULT_OPTIONS: LabOptions = {
   name: null,
   servers: 3,
@@ -21,10 +21,10 @@ export const DEFAULT_OPTIONS: LabOptions = {
   sampleTree: true,
 };
 
-/** Why a server did not start: the list of servers shows it. */
+/** The codes of the startup errors that the server list already shows. */
 const IN_LIST: ReadonlySet<string> = new Set(['LocalServerFailed', 'PortTaken', 'NoZooKeeper', 'NoJava']);
 
-/** Whether the list of servers says what went wrong, so that it need not be said again. */
+/** Whether the server list already shows this error, so that no toast is needed. */
 export function isSaidInList(thrown: unknown): boolean {
   return IN_LIST.has(failureOf(thrown).code);
 }
@@ -32,29 +32,64 @@ export function isSaidInList(thrown: unknown): boolean {
 export type ServerAction =
   'startServer' | 'stopServer' | 'killServer' | 'restartServer' | 'pauseServer' | 'resumeServer';
 
-/** What is asked of the host for one ensemble, each with its state afterwards. */
+/** Creates the backend actions for local ensembles. An action that changes an ensemble also stores its new state. */
 function labCalls(take: (lab: Lab) => Lab, drop: (labId: string) => void) {
   return {
-    /** @throws ApiError */
+    /**
+     * Starts the ensemble.
+     *
+     * @throws ApiError
+     */
     run: async (labId: string): Promise<Lab> => take(await backend().call('localEnsemble.start', { labId })),
-    /** @throws ApiError */
+    /**
+     * Stops the ensemble.
+     *
+     * @throws ApiError
+     */
     stop: async (labId: string): Promise<Lab> => take(await backend().call('localEnsemble.stop', { labId })),
-    /** Does one thing to one server. @throws ApiError */
+    /**
+     * Starts, stops, kills, restarts, pauses or resumes one server.
+     *
+     * @throws ApiError
+     */
     serverDo: async (action: ServerAction, labId: string, serverId: number): Promise<Lab> =>
       take(await backend().call(`localEnsemble.${action}`, { labId, serverId })),
-    /** @throws ApiError */
+    /**
+     * Sets whether the servers keep running after the app exits.
+     *
+     * @throws ApiError
+     */
     setStays: async (labId: string, stays: boolean): Promise<Lab> =>
       take(await backend().call('localEnsemble.setStays', { labId, stays })),
-    /** @param zookeeper a folder of a person's choice @throws ApiError */
+    /**
+     * Sets the server implementation.
+     *
+     * @param zookeeper The Apache ZooKeeper directory, or null to detect it.
+     * @throws ApiError
+     */
     setEngine: async (labId: string, engine: EngineName, zookeeper: string | null): Promise<Lab> =>
       take(await backend().call('localEnsemble.setEngine', { labId, engine, zookeeper })),
-    /** @param zookeeper a folder of a person's choice @throws ApiError */
+    /**
+     * Searches for Apache ZooKeeper and Java.
+     *
+     * @param zookeeper The directory that the user selected, or null to detect it.
+     * @throws ApiError
+     */
     findApache: (zookeeper: string | null): Promise<ApacheFound> =>
       backend().call('localEnsemble.findApache', { zookeeper }),
-    /** @throws ApiError */
+    /**
+     * Reads a server's log and configuration.
+     *
+     * @throws ApiError
+     */
     files: (labId: string, serverId: number): Promise<LabFiles> =>
       backend().call('localEnsemble.files', { labId, serverId }),
-    /** @param typedName what was typed to confirm it @throws ApiError */
+    /**
+     * Deletes the ensemble and its data.
+     *
+     * @param typedName The name that the user typed as confirmation.
+     * @throws ApiError
+     */
     async remove(labId: string, typedName: string): Promise<void> {
       await backend().call('localEnsemble.remove', { labId, typedName });
       drop(labId);
@@ -62,13 +97,20 @@ function labCalls(take: (lab: Lab) => Lab, drop: (labId: string) => void) {
   };
 }
 
-/** Where small clients live in a sample tree, what it says of itself is open beside the overview when it is seen first. */
+/**
+ * For an ensemble with demo clients, adds a `/readme` tab next to the Overview, unless the user already has a saved
+ * layout.
+ */
 function layOutReadme({ clients, profileId }: Lab): void {
   if (clients !== true || profileId === '' || loadLayout(profileId) !== DEFAULT_LAYOUT) return;
   saveLayout(profileId, { ...DEFAULT_LAYOUT, tabs: ['overview', '/readme'], active: 'overview', recent: ['/readme'] });
 }
 
-/** @param base in the person's language */
+/**
+ * Returns `base`, with a number appended if that name is taken.
+ *
+ * @param base The default name in the user's language.
+ */
 function freeName(labs: readonly Lab[], base: string): string {
   const taken = new Set(labs.map(({ name }) => name));
   for (let number = 1; ; number++) {
@@ -81,7 +123,7 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
   const { t } = useText();
   const byId = shallowRef<ReadonlyMap<string, Lab>>(new Map());
   const labs = computed(() => [...byId.value.values()]);
-  /** What is being made right now. */
+  /** The options of the ensemble that is being created, or null. */
   const creating = shallowRef<LabOptions | null>(null);
   let viewers = 0;
 
@@ -95,11 +137,15 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
     deleteEntry(byId, labId);
   }
 
-  /** @throws ApiError */
+  /**
+   * Subscribes to backend events and loads the list of ensembles.
+   *
+   * @throws ApiError
+   */
   async function start(): Promise<void> {
     backend().on('localEnsemble.changed', take);
     backend().on('localEnsemble.removed', ({ labId }) => drop(labId));
-    // A host that was lost has forgotten who looks.
+    // The backend forgets the subscription when the link is lost, so subscribe again after a reconnect.
     backend().onLinkState((link) => {
       if (link.kind === 'open' && viewers > 0 && windowShown.value) askRoles(true);
     });
@@ -107,13 +153,13 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
   }
 
   function askRoles(on: boolean): void {
-    // Without it their roles are only older.
+    // Errors are ignored, because the only effect is that the displayed roles are less current.
     void backend()
       .call('localEnsemble.watch', { on })
       .catch(() => undefined);
   }
 
-  /** Has the servers asked for their roles until `leave`. */
+  /** Makes the backend poll the server roles until `unsubscribe` is called. */
   function look(): void {
     if (++viewers === 1 && windowShown.value) askRoles(true);
   }
@@ -125,7 +171,12 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
     if (viewers > 0) askRoles(shown);
   });
 
-  /** Makes servers and waits until they serve. @param options without a name: one is found @throws ApiError */
+  /**
+   * Creates an ensemble and waits until its servers accept clients.
+   *
+   * @param options If the name is null, an unused name is generated.
+   * @throws ApiError
+   */
   async function create(options: LabOptions): Promise<Lab> {
     creating.value = options;
     const name =
@@ -138,7 +189,11 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
     }
   }
 
-  /** The one whose client address this is, among those of a profile. @param address `host:port` */
+  /**
+   * Finds a server in the local ensemble of a profile by its client address.
+   *
+   * @param address The address as `host:port`.
+   */
   function serverAt(profileId: string, address: string): { readonly lab: Lab; readonly server: LabServer } | null {
     const lab = labs.value.find((each) => each.profileId === profileId);
     const server = lab?.servers.find(({ clientPort }) => address === `127.0.0.1:${clientPort}`);

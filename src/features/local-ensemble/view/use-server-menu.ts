@@ -1,4 +1,4 @@
-/** What can be done with one local server: the same on the start page and in the cluster panel. */
+/** Builds the action menu of a local server. The start page and the cluster panel share it. */
 
 import { FileText, Pause, Play, RotateCw, Square, OctagonX } from '@lucide/vue';
 import type { Lab, LabServer } from '../contract.ts';
@@ -14,7 +14,7 @@ type HandlerFactory = (action: ServerAction, failureTitle: string) => () => void
 
 const isAlive = (state: LabServer['state']): boolean => state === 'running' || state === 'paused';
 
-/** The items that start and stop the server in an orderly way. */
+/** Creates the items that start, stop and restart the server gracefully. */
 function createLifecycleItems(state: LabServer['state'], run: HandlerFactory): MenuItem[] {
   const { t } = useText();
   return [
@@ -42,7 +42,7 @@ function createLifecycleItems(state: LabServer['state'], run: HandlerFactory): M
   ];
 }
 
-/** The items that send a signal to the server's process. */
+/** Creates the items that send a signal to the server's process. */
 function createSignalItems(state: LabServer['state'], run: HandlerFactory, isWindows: boolean): MenuItem[] {
   const { t } = useText();
   const pause: MenuItem =
@@ -61,7 +61,7 @@ function createSignalItems(state: LabServer['state'], run: HandlerFactory, isWin
           run: run('pauseServer', t('localEnsemble.pauseFailed')),
         };
   return [
-    // Windows has no such signal.
+    // Windows has no signal that pauses a process.
     ...(isWindows ? [] : [pause]),
     {
       id: 'kill',
@@ -75,8 +75,9 @@ function createSignalItems(state: LabServer['state'], run: HandlerFactory, isWin
 }
 
 /**
- * @param shown whether the page shows what becomes of the server, and why: a failure is then not said twice
- * @returns the menu of a server
+ * Returns a function that builds the menu of a server.
+ *
+ * @param showsFailuresInline Whether the page itself shows startup failures, so that no toast is needed for them.
  */
 export function useServerMenu(shown: boolean): (lab: Lab, server: LabServer) => MenuItem[] {
   const { t } = useText();

@@ -27,16 +27,21 @@ export function useStartSection(): ComputedRef<StartSection> {
   const setLabSection = (instance: unknown): void => {
     labSection = instance as SectionInstance | null;
   };
-  /** From the page with nothing on it, whose place the list of servers takes. */
+  /**
+   * Set when the user clicks "Start with options" on the empty page, which then gives way to the list of local servers.
+   */
   const asksOptions = ref<boolean>(false);
-  /** Those that the window begins with count until they are open. */
+  /**
+   * The local ensemble that is starting. An ensemble that is opened at launch counts as starting until its connection
+   * is open.
+   */
   const starting = computed(() =>
     lab.labs.find(
       ({ state, profileId }) => state === 'starting' || (app.beginning && profileId === app.info?.startProfileId),
     ),
   );
 
-  /** One click makes the first one; for another, somebody has to mean it. */
+  /** The first local ensemble is created with one click. For any further one, the user must confirm the options. */
   async function startLocal(servers: 1 | 3): Promise<void> {
     if (lab.creating !== null) return;
     if (lab.labs.length > 0) return labSection?.ask(servers);

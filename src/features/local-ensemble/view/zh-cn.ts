@@ -1,4 +1,4 @@
-/** Local servers and ensembles, on the start page and in the cluster panel. */
+/** Messages for local servers and ensembles, on the start page and in the cluster panel. */
 
 import type { Causes, Same } from '../../../app/view/i18n/same.ts';
 import type { lab as en } from './en.ts';

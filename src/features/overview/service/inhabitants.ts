@@ -1,7 +1,6 @@
 /**
- * Tells what lives in an ensemble: locks, elections, services, queues, configuration, products. In: a source. Out: what
- * was recognised, in the order of importance. Must hold: only well-known paths are read, at most READS_MAX of them; wide
- * nodes are counted and not listed; what cannot be read is left out.
+ * Detects what an ensemble is used for: products, locks, elections, services, queues and configuration, in order of
+ * importance. It reads only well-known paths, with at most MAX_READS requests, and omits what is unreadable.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -17,9 +16,9 @@ import type { Source } from '../../../app/service/sources/source.ts';
 import { inNamespaces } from '../../../app/core/discovery/namespaces.ts';
 import { PRODUCTS, WELL_KNOWN } from '../../../app/core/discovery/well-known.ts';
 
-/** Of an ensemble that has everything; a usual one takes a third of it. */
+/** Enough for an ensemble that has every kind of usage. A typical one needs about a third of this. */
 const READS_MAX = 52;
-/** More children than this are counted and not listed. */
+/** If a znode has more children than this, only their number is reported. */
 const LISTED_MAX = 2_000;
 const LOCKS_LOOKED_AT_MAX = 5;
 const LOCKS_SHOWN = 3;
@@ -27,14 +26,14 @@ const SERVICES_SHOWN = 3;
 
 interface Listed {
   readonly count: number;
-  /** Null: too many to be listed. */
+  /** The child names, or null if there are too many to list. */
   readonly names: readonly string[] | null;
 }
 
 /** Whether a product's lens describes a lock or its holder. */
 type OwnershipCheck = (path: string, holder: string) => Promise<boolean>;
 
-/** Reads nodes until it has read enough. */
+/** Reads znodes until MAX_READS requests have been sent. */
 class Reader {
   readonly #source: Source;
   readonly #signal: CancelSignal;
@@ -48,7 +47,7 @@ class Reader {
     this.#signal = signal;
   }
 
-  /** Null where it cannot be read, or enough was. */
+  /** Lists a znode's children. Returns null if the znode is unreadable or the budget is spent. */
   async list(path: string): Promise<Listed | null> {
     const children = await this.#try(path, () =>
       this.#source.children(path, { wideAbove: LISTED_MAX, watch: false }, this.#signal),
@@ -74,7 +73,7 @@ class Reader {
   }
 }
 
-/** @throws what the source throws, beside the answers of a server */
+/** @throws Any error of the source except KeeperError. */
 export async function findInhabitants(
   source: Source,
   signal: CancelSignal,
@@ -120,7 +119,10 @@ const LOOKS: Readonly<Record<keyof typeof WELL_KNOWN, Look>> = {
   },
 };
 
-/** Who takes part in a lock or an election, the one who has it first; empty where it is none. */
+/**
+ * Returns the child names that take part in a lock or election, holder first. The list is empty if the znode is
+ * neither.
+ */
 function lineAt(path: string, names: readonly string[]): readonly string[] {
   const recipe = recognise({ path, children: names.map((name) => ({ name })) });
   if (recipe === null || recipe.wants.length > 0 || !['lock', 'readWriteLock', 'election'].includes(recipe.kind))
@@ -130,11 +132,14 @@ function lineAt(path: string, names: readonly string[]): readonly string[] {
 
 type Holder = Extract<Inhabitant, { kind: 'election' }>['leader'];
 
-/** Reads the first participant, and rates the recipe as the Locks view does. Returns null if it is no lock after all. */
+/**
+ * Reads the first participant, and rates the recipe's confidence as the Locks view does. Returns null if it turns out
+ * not to be a lock.
+ */
 async function readHolder(reader: Reader, path: string, line: readonly string[]): Promise<Holder | null> {
   const [name = ''] = line;
   const node = await reader.read(joinPath(path, name));
-  // One that has just gone, or may not be read, is taken for what recipes make: it is no reason to warn.
+  // Assume that a just deleted or unreadable znode is ephemeral, as recipes create it, so that it causes no warning.
   const ephemeral = node?.stat.ephemeralOwner !== 0n;
   if (!ephemeral && (await reader.isOwnedByProduct(path, joinPath(path, name)))) return null;
   // An ephemeral znode behind a persistent holder shows that clients really use the lock.
@@ -149,7 +154,7 @@ async function locksAt(reader: Reader, path: string): Promise<Inhabitant | null>
   const listed = await reader.list(path);
   if (listed === null) return null;
   const names = listed.names ?? [];
-  // A lock of its own, with no folder of locks around it.
+  // The path may be a lock itself, and not a parent of several locks.
   const own = lineAt(path, names);
   const looked = own.length > 0 ? [''] : names.slice(0, LOCKS_LOOKED_AT_MAX);
   const queues: { readonly name: string; readonly at: string; readonly line: readonly string[] }[] = [];

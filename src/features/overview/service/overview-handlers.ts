@@ -1,4 +1,4 @@
-/** Answers what an open connection or file is used for. */
+/** The handler that reports what an open connection or file is used for. */
 
 import { BOUNDS, Reader } from '../../lenses/core/kit/reader.ts';
 import { ProductOwnership } from '../../lenses/core/ownership.ts';
@@ -16,7 +16,7 @@ export const overviewHandlers = (
     const source = sources.get(connectionId);
     let ownership: ProductOwnership | undefined;
     return findInhabitants(source, signal, async (path, holder) => {
-      // Recognising a product needs no server, so a live source can be read as a file is.
+      // Recognizing a product needs no session lookups, so a live source can be read like a file.
       ownership ??= new ProductOwnership(
         new Reader(await fileForLenses(source, signal), BOUNDS.glance),
         (await loadLenses(lensFolder)).lenses,

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** One thing of the overview, which leads to its node. */
+/** A row in one of the Overview's lists. Clicking it opens the related znode or view. */
 import { visible } from '../../../core/model/visible-text.ts';
 
 const { path = null, fresh = false } = defineProps<{
   path?: string | null;
-  /** It has just come: it flashes once. */
+  /** Whether the row is new. A new row flashes once. */
   fresh?: boolean | undefined;
 }>();
 const emit = defineEmits<{ open: [] }>();
@@ -24,7 +24,7 @@ li {
   border-bottom: 1px solid var(--line);
 }
 
-/* Reaches past the text on both sides, so that the pointer's mark does not touch the letters. */
+/* The row extends past the text on both sides, so that the hover background has some padding. */
 .line {
   display: flex;
   align-items: baseline;

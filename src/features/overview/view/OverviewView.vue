@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The first thing of a connection: how its servers are, what it is used for, what changes, and where one was. */
+/**
+ * The first page of a connection. It shows the server states, what the ensemble is used for, recent changes and
+ * recently opened znodes.
+ */
 import { Copy } from '@lucide/vue';
 import { computed, onMounted, watch } from 'vue';
 import type { Product } from '../../lenses/contract.ts';
@@ -66,7 +69,7 @@ const servers = computed(() => cluster.of(connectionId).status?.servers ?? []);
 const healthView = computed(() => health.of(connectionId));
 const facts = computed(() => overview.of(connectionId));
 const products = computed(() => lenses.of(connectionId).products.filter(({ ordinary }) => !ordinary));
-/** Without what a lens knows better: Patroni's `/service` is no registry of services. */
+/** Omits usages that belong to a detected application. For example, Patroni's `/service` is not a service registry. */
 const inhabitants = computed(() =>
   (facts.value.inhabitants ?? []).filter(
     ({ path }) =>
@@ -74,7 +77,7 @@ const inhabitants = computed(() =>
   ),
 );
 
-/** Of the server that leads, or else of one that tells it. */
+/** The statistics come from the leader, or from the first reachable server if there is no leader. */
 const figures = computed(() => {
   const up = servers.value.filter(({ reach }) => reach === 'up');
   const told = up.find(({ role }) => role === 'leader') ?? up[0];
@@ -109,7 +112,7 @@ const changes = computed(() => {
     path: inhabitant.path,
     what: textOf(inhabitant),
   }));
-  // From the end: a long feed grows with each change.
+  // Iterate from the end and stop early, because the feed can be long and this runs after every change.
   const { rows } = feed.log(connectionId);
   for (let at = rows.length - 1, told = 0; at >= 0 && told < CHANGES_SHOWN; at--) {
     const entry = rows[at];
@@ -127,7 +130,7 @@ function describeProduct(product: Product): string {
 }
 
 const open = (path: string): void => workbench.openNode(connectionId, path);
-/** Who has it and who waits stands in a view of its own. */
+/** Opens the dedicated view for locks, elections, services or configuration. Other usages open their znode. */
 function openInhabitant({ kind, path }: Inhabitant): void {
   if (kind === 'locks' || kind === 'election') workbench.openView(connectionId, 'locks');
   else if (kind === 'services') workbench.openView(connectionId, 'services');

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One server: its role, how quick it answers, and, where it runs here, what can be done with it. */
+/** Shows one server with its role and round-trip time. A local server also gets its actions. */
 import { Ellipsis } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ServerStatus } from '../../../app/contract/cluster.ts';
@@ -26,7 +26,6 @@ const local = computed(() => labs.serverAt(profileId, server.server));
 const state = computed(() => local.value?.server.state ?? 'running');
 const serverState = computed(() => ensembles.stateOf(profileId, server.server));
 const answers = computed(() => serverState.value === 'up');
-/** It ended because somebody wanted that. */
 const rests = computed(() => state.value === 'stopped' || state.value === 'killed');
 const leads = computed(() => answers.value && server.role === 'leader');
 
@@ -49,7 +48,7 @@ const why = computed(() =>
   answers.value || rests.value || server.failure === null ? null : explainFailure(serverState.value, server),
 );
 
-/** As in the server's menu: stopped to see an election, and started again. */
+/** Runs an item of the server's menu. The user can stop the leader to see an election, and then start it again. */
 function act(what: 'start' | 'stop'): void {
   if (local.value === null) return;
   const action = menuOf(local.value.lab, local.value.server).find(({ id }) => id === what);
@@ -103,7 +102,10 @@ function act(what: 'start' | 'stop'): void {
   padding: 10px var(--s-3) 8px;
   border: 1px solid var(--line);
   border-radius: var(--radius-l);
-  /* The colour lies under a veil, since a gradient would not fade to the next leader. */
+  /*
+   * CSS cannot animate a gradient. So a fixed gradient covers the background colour, which fades when the leader
+   * changes.
+   */
   background-image: linear-gradient(transparent, var(--bg-sheet));
   transition:
     border-color 240ms,

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What is odd in what the overview has read anyway; nothing where nothing is. */
+/** Lists the warnings that follow from data the Overview has already loaded. Renders nothing if there are none. */
 import { computed } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
 import { listAlarmsBeyondVerdict } from '../../health/view/active-alarms.ts';
@@ -30,14 +30,14 @@ const workbench = useWorkbenchStore();
 const health = computed(() => ensembles.of(connectionId)?.health);
 const missing = computed(() => (health.value === undefined ? [] : notesOf(health.value)));
 const held = computed(() => heldForGood(overview.of(connectionId).inhabitants ?? []));
-/** Who is missing is said already. */
+/** Omits availability alerts, because the notes about unavailable servers already cover them. */
 const alarms = computed(() =>
   listAlarmsBeyondVerdict(connectionId).map((alarm) => ({
     ...alarm,
     ...wordFinding(alarm, connections.byId.get(connectionId)?.servers ?? []),
   })),
 );
-/** The worst of each product that somebody has looked at. */
+/** The most severe problem of each application whose report has been loaded. */
 const troubles = computed(() =>
   lenses.troubles(connectionId).filter(({ product }, at, all) => all[at - 1]?.product !== product),
 );

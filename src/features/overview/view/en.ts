@@ -1,4 +1,4 @@
-/** The overview of a connection, and the list of its views. */
+/** Messages for a connection's Overview and its list of views. */
 
 export const overview = {
   asking: 'Asking the servers',

@@ -1,4 +1,4 @@
-/** How certain a row of the Overview is. Pure. */
+/** Rates how certain the detection of a usage on the Overview is. */
 
 import { weakestConfidence, type Confidence } from '../../../core/model/confidence.ts';
 import type { Inhabitant } from './store.ts';

@@ -1,10 +1,10 @@
-/** Who holds a lock or leads by a node that outlives its client. Pure. */
+/** Finds locks and elections that are held by a persistent znode, which outlives its client. */
 
 import type { Confidence } from '../../../core/model/confidence.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
 import type { Inhabitant } from './store.ts';
 
-/** The locks and elections whose holder is persistent, each as certain as its recipe. */
+/** Returns the locks and elections whose holder znode is persistent, each with the confidence of its detection. */
 export function heldForGood(inhabitants: readonly Inhabitant[]): { path: string; confidence: Confidence }[] {
   return inhabitants.flatMap((one) => {
     if (one.kind === 'election')

@@ -1,4 +1,4 @@
-/** What each connection is used for: read while somebody looks at its overview. */
+/** Holds the detected usages of each connection, and polls them while the Overview is visible. */
 
 import { defineStore } from 'pinia';
 import type { Inhabitant } from '../contract.ts';
@@ -13,10 +13,10 @@ export type { Inhabitant } from '../contract.ts';
 export interface OverviewFacts {
   readonly inhabitants: readonly Inhabitant[] | null;
   readonly unreadable?: readonly string[];
-  /** When they were read, wall clock, ms; 0: never. */
+  /** The wall-clock time of the last read in milliseconds, or 0 before the first read. */
   readonly atMs: number;
   readonly failure: Failure | null;
-  /** What was another thing in the reading before, newest first. */
+  /** The usages that changed between two polls, newest first. */
   readonly news: readonly News[];
 }
 
@@ -26,18 +26,21 @@ export interface News {
 }
 
 const NOTHING: OverviewFacts = { inhabitants: null, atMs: 0, failure: null, news: [] };
-/** Of local servers, where one tries things out; others are somebody's at work. */
+/** Local servers are polled often because they are used for experiments. Other servers may carry a real workload. */
 const AGAIN_LOCAL_MS = 3_000;
-/** The clients of a sample tree come a moment after its servers. */
+/** The second poll comes early, because the demo clients start shortly after their servers. */
 const SECOND_LOCAL_MS = 1_200;
 const AGAIN_MS = 60_000;
 const NEWS_MAX = 10;
 
-/** Among its connections a server counts the one by which it is asked. */
+/** Returns a server's connection count minus one, because the server also counts the connection that queries it. */
 export const sessionsAt = ({ connections }: { readonly connections: number | null }): number =>
   Math.max(0, (connections ?? 0) - 1);
 
-/** The sessions on all servers that are up, or null if none reports its connections. The Overview and the sidebar share it. */
+/**
+ * Returns the total number of sessions on all reachable servers, or null if no server reports it. The Overview and the
+ * sidebar both use this count.
+ */
 export function countConnectedSessions(
   servers: readonly { readonly reach: string; readonly connections: number | null }[],
 ): number | null {
@@ -45,7 +48,10 @@ export function countConnectedSessions(
   return reporting.length === 0 ? null : reporting.reduce((sum, server) => sum + sessionsAt(server), 0);
 }
 
-/** The news, with what a reading tells otherwise than the one before. Each path once: a busy queue pushes nothing else out. */
+/**
+ * Adds the usages that differ from the previous poll to the list of changes. Each path appears once, so that a busy
+ * queue cannot displace the other entries.
+ */
 export function newsAfter(
   { inhabitants: before, news }: OverviewFacts,
   after: readonly Inhabitant[],
@@ -88,7 +94,7 @@ export const useOverviewStore = defineStore('overview', () => {
     }
   }
 
-  /** Keeps it current until `leave`, while the window can be seen. */
+  /** Polls until `unsubscribe` is called. Polls are skipped while the window is hidden. */
   function look(connectionId: string): void {
     leave(connectionId);
     const isLocal = connections.byId.get(connectionId)?.environment === 'local';

@@ -1,4 +1,4 @@
-/** What lives in an ensemble, in words: one line for each. */
+/** Formats each detected usage of an ensemble as one line of text. */
 
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import type { Inhabitant } from './store.ts';

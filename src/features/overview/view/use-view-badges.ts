@@ -22,7 +22,7 @@ export function useViewBadges(connection: () => ConnectionState): ComputedRef<Vi
   const sessions = useSessionsStore();
   const workbench = useWorkbenchStore();
 
-  // Rows and figures come from what the overview reads, also where the window opens on another tab.
+  // The rows and their counts come from the overview's data, so load it even if another tab is active.
   watch(
     () => connection().state,
     () => {

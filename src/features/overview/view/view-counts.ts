@@ -1,11 +1,11 @@
-/** The figures beside the names of views, from whatever was read last: nothing is read for their sake. Pure. */
+/** Computes the counts shown next to view names from data that is already loaded. It never sends a request. */
 
 import { isWithin } from '../../../core/model/zpath.ts';
 import type { CoordinationReport } from '../../coordination/view/store.ts';
 import type { OverviewFacts } from './store.ts';
 import { groupOf } from '../../coordination/view/locks/lock-rows.ts';
 
-/** 0: none, or not known. */
+/** The numbers of held locks, waiting clients and services. Zero means none or unknown. */
 export interface ViewCounts {
   readonly held: number;
   readonly waiting: number;
@@ -23,7 +23,10 @@ function countsOf(found: CoordinationReport['found']): ViewCounts {
   };
 }
 
-/** What was read only in part gives no figure. */
+/**
+ * Uses the coordination report if it is complete and at least as recent as the overview, and otherwise the overview.
+ * Incomplete data gives a count of 0.
+ */
 export function viewCounts(
   { inhabitants, atMs }: OverviewFacts,
   report: Pick<CoordinationReport, 'found' | 'more' | 'atMs'> | null,
@@ -31,7 +34,7 @@ export function viewCounts(
   if (report !== null && !report.more && report.atMs >= atMs) return countsOf(report.found);
   const known = inhabitants ?? [];
   const folders = known.filter((one) => one.kind === 'locks');
-  // The overview reads fewer places: what lies elsewhere has not gone for that.
+  // The overview scans fewer paths, so keep the report's results for the paths that it does not cover.
   const elsewhere = countsOf(
     (report?.more === false ? report.found : []).filter(({ path }) => !known.some((one) => isWithin(path, one.path))),
   );

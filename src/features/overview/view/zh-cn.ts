@@ -1,4 +1,4 @@
-/** The overview of a connection, and the list of its views. */
+/** Messages for a connection's Overview and its list of views. */
 
 import type { Same } from '../../../app/view/i18n/same.ts';
 import type { overview as en } from './en.ts';

@@ -1,6 +1,6 @@
 /**
- * One who takes part. In: what a person has it do. Out: how it stands, told at each change.
- * Must hold: it has a session while it waits or has something, and none otherwise; what it once had never comes back.
+ * One client in the playground. It performs the user's actions and reports every change of its state. It has a session
+ * only while it waits for or holds something, and never regains what it has lost.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -23,7 +23,7 @@ export interface Session {
   readonly client: ZooKeeper;
   /** The identities that the session certainly has. */
   readonly identities: readonly Id[];
-  /** Ends it, and its way to the servers. Safe to call twice. */
+  /** Closes the session and its route to the servers. It is safe to call twice. */
   close(): Promise<void>;
 }
 
@@ -31,12 +31,12 @@ export interface ParticipantParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly openSession: () => Promise<Session>;
-  /** A session that lives on when this one's is dropped. */
+  /** Returns a separate session that stays alive when this participant's session is abandoned. */
   readonly observer: () => ZooKeeper;
   readonly told: () => void;
 }
 
-/** From the wish to have something until it is given back, or lost. */
+/** One attempt to acquire a recipe. It lasts from the request until the recipe is released or lost. */
 interface Stay {
   readonly cancel: CancelSource;
   session: Session | null;
@@ -51,7 +51,7 @@ export class Participant {
   #stay: Stay | null = null;
   #errands = 0;
   readonly #closing = createCancel();
-  /** Watches for the end of a session that was dropped. */
+  /** Cancels the wait for an abandoned session to expire. */
   #wake: CancelSource | null = null;
 
   constructor(parts: ParticipantParts, { recipe, who, path }: Pick<PracticeClient, 'recipe' | 'who' | 'path'>) {
@@ -75,12 +75,12 @@ export class Participant {
     return this.#shown;
   }
 
-  /** How many it has, or is about to have. */
+  /** The number of sessions that this participant has open or is opening. */
   get sessions(): number {
     return this.#errands + (this.#stay === null ? 0 : 1);
   }
 
-  /** Asks for it. It does nothing while it waits or has it. */
+  /** Starts to acquire the recipe. It does nothing if the participant is already waiting or holding. */
   begin(recipe: LastingRecipe, path: string, name: string): void {
     if (this.#stay !== null) return;
     this.#wake?.cancel();
@@ -90,14 +90,18 @@ export class Participant {
     this.#take(stay, recipe, path, name).catch((error: unknown) => this.#failed(stay, error));
   }
 
-  /** Gives back what it has, or waits no more. @throws what kept it from saying so; it ends all the same */
+  /**
+   * Releases the recipe, or stops waiting for it.
+   *
+   * @throws The error of a failed release. The session is closed even then.
+   */
   async end(): Promise<void> {
     this.#wake?.cancel();
     const stay = this.#stay;
     if (stay === null) return;
     this.#stay = null;
     try {
-      // Without a connection it would wait for one: the end of the session does the same.
+      // While disconnected, a release would block. Closing the session has the same effect.
       if (stay.session?.client.state === 'connected') await stay.taken?.giveBack();
     } catch (error) {
       if (!(error instanceof SessionExpiredError)) throw error;
@@ -108,13 +112,13 @@ export class Participant {
     }
   }
 
-  /** Ends all that it does, for good. */
+  /** Permanently stops all activity of this participant. */
   async close(): Promise<void> {
     this.#closing.cancel();
     await this.end();
   }
 
-  /** Drops the connection without a goodbye, as a process that is killed. */
+  /** Drops the connection without closing the session, as a killed process would. */
   crash(): void {
     const stay = this.#stay;
     if (stay === null) return;
@@ -132,7 +136,10 @@ export class Participant {
     this.#watchEnd(left, this.#wake.signal).catch(() => undefined);
   }
 
-  /** Does something that is done at once, in the session that it has or in one for this alone. Failures are told. */
+  /**
+   * Runs a short task in the current session, or in a temporary one. A failure is reported in the status and not
+   * thrown.
+   */
   async errand(
     path: string,
     run: (parts: Parts, signal: CancelSignal) => Promise<Partial<PracticeClient>>,
@@ -154,7 +161,10 @@ export class Participant {
     }
   }
 
-  /** Recipes create open znodes by default. In the window they inherit the ACL, like every other new znode. */
+  /**
+   * Recipes create znodes with the open ACL by default. In the app they inherit the parent's ACL, like every other new
+   * znode.
+   */
   async #prepareRecipe({ client, identities }: Session, path: string, signal: CancelSignal): Promise<Parts> {
     const parts = { client, random: this.#parts.random };
     return { ...parts, acl: await reading(parts, signal, () => readInheritedAcl(client, path, identities, signal)) };
@@ -222,7 +232,11 @@ export class Participant {
     this.#to({ ...NOTHING, state, session: null });
   }
 
-  /** @param node what the session has left behind: it goes with it */
+  /**
+   * Waits until an abandoned session expires.
+   *
+   * @param node An ephemeral znode of that session, which disappears when it expires.
+   */
   async #watchEnd(node: string, signal: CancelSignal): Promise<void> {
     const { clock, random, observer } = this.#parts;
     for (let isThere = true; isThere;) {
@@ -234,7 +248,7 @@ export class Participant {
         });
       } catch (error) {
         if (signal.aborted) throw error;
-        // That session may have been replaced.
+        // The observing session may have been replaced, so retry after a delay.
         await pause(clock, LOOK_AGAIN_MS, signal);
       }
     }

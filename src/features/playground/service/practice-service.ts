@@ -1,6 +1,6 @@
 /**
- * People try locks and their like on a local ensemble. In: what each of two clients is to do. Out: how they stand.
- * Must hold: nothing of it reaches an ensemble that is not marked as local; all ends with the connection, and with the app.
+ * The playground, in which the user tries out locks and other recipes with two clients. It works only on ensembles that
+ * are marked as local, and its sessions close with the connection or the app.
  */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
@@ -14,7 +14,7 @@ import type { HandlersOf, Tell } from '../../../app/service/context.ts';
 import { endpointSourceOf, type SessionParts } from '../../../app/service/jobs/job-sessions.ts';
 import { Participant, type Session } from './participant.ts';
 
-/** Long enough to see that a crashed client is waited for, short enough to see what comes then. */
+/** Long enough to see that the others wait for a crashed client, and short enough to see what happens next. */
 const SESSION_TIMEOUT_MS = 10_000;
 
 export interface PracticeParts extends SessionParts {
@@ -44,7 +44,11 @@ export function createPractice(parts: PracticeParts): PracticeService {
   const find = (connectionId: string, { recipe, who }: Who): Participant | undefined =>
     groups.get(connectionId)?.get(`${recipe} ${who}`);
 
-  /** One that may begin something. @throws UsageError NotLocal, TooManyParticipants, UnknownConnection */
+  /**
+   * Returns the participant for a new action, and creates it if necessary.
+   *
+   * @throws UsageError (NotLocal, TooManyParticipants, UnknownConnection).
+   */
   function enter(connectionId: string, { recipe, who }: Who, path: string): Participant {
     const connection = connections.get(connectionId);
     if (connection.profile.environment !== 'local')
@@ -126,7 +130,7 @@ function createHandlers({ list, find, enter }: ParticipantRegistry): HandlersOf<
   };
 }
 
-/** As the connection's own, but for the time after which a silent client is given up. */
+/** Opens a session with the connection's settings, but with the playground's session timeout. */
 async function openSession(parts: SessionParts, connection: OpenConnection): Promise<Session> {
   const source = await endpointSourceOf(
     { ...parts, openClient: (options) => parts.openClient({ ...options, sessionTimeoutMs: SESSION_TIMEOUT_MS }) },

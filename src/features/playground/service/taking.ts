@@ -1,4 +1,4 @@
-/** What each recipe is to one who tries it: how it is asked for, what one has then, and how it is given back. */
+/** Defines how the playground acquires and releases each kind of recipe. */
 
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -18,20 +18,25 @@ export interface Wish {
   readonly parts: Parts;
   readonly path: string;
   readonly who: PracticeWho;
-  /** Stands in its node. */
+  /** The client's name, which is stored in its znode. */
   readonly name: string;
   readonly signal: CancelSignal;
-  /** Wall clock, ms. */
+  /** The current wall-clock time, in milliseconds since the epoch. */
   readonly nowMs: number;
-  /** @param node its place in the line, where there is one @param ahead how many come first */
+  /**
+   * Called while the client is waiting.
+   *
+   * @param node The client's znode in the wait queue, if it has one.
+   * @param ahead The number of clients ahead of it.
+   */
   readonly waits: (node: string | null, ahead: number | null) => void;
-  /** Somebody has deleted its node. */
+  /** Called when another client has deleted this client's znode. */
   readonly deleted: () => void;
 }
 
 export interface Taken {
   readonly node: string;
-  /** The node that goes with its session. */
+  /** The ephemeral znode that disappears when the session ends. */
   readonly passing: string;
   readonly fence: bigint | null;
   readonly entry: string | null;
@@ -40,7 +45,11 @@ export interface Taken {
 
 const PORTS: Readonly<Record<PracticeWho, number>> = { you: 8081, second: 8082 };
 
-/** Each resolves when one has it. @throws CancelledError; UsageError PlaceLost; what the servers refuse */
+/**
+ * One function per recipe, which resolves once the recipe is acquired.
+ *
+ * @throws CancelledError, UsageError (PlaceLost), or KeeperError if the servers reject a request.
+ */
 export const TAKE: Readonly<Record<LastingRecipe, (wish: Wish) => Promise<Taken>>> = {
   lock: (wish) => takeFirstPlace(wish, 'lock'),
   election: (wish) => takeFirstPlace(wish, 'election'),
@@ -76,7 +85,7 @@ async function takeFirstPlace(wish: Wish, what: 'lock' | 'election'): Promise<Ta
   const { parts, path, name, signal, deleted } = wish;
   const place = await joinLine(parts, path, what, { signal, data: encodeUtf8(name) });
   let isFirst = false;
-  // One that waits hears it from `first`.
+  // Only a holder needs this callback. A client that is still waiting gets an error from the wait below.
   place.onChange((hold) => hold === 'lost' && isFirst && deleted());
   void followLine(wish, place).catch(() => undefined);
   await place.first(signal);
@@ -84,7 +93,10 @@ async function takeFirstPlace(wish: Wish, what: 'lock' | 'election'): Promise<Ta
   return { node: place.path, passing: place.path, fence: place.fence, entry: null, giveBack: () => place.release() };
 }
 
-/** Tells at each change how many come first. The recipe itself looks to the one before alone, so that a long line costs little. */
+/**
+ * Reports the number of clients ahead after every change. The recipe itself watches only its predecessor, so that a
+ * long queue stays cheap.
+ */
 async function followLine({ parts, path, signal, waits }: Wish, place: Place): Promise<void> {
   for (let ahead = Infinity; ahead > 0;) {
     await changed(parts, [path], signal, async (options) => {

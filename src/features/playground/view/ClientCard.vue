@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One of the two who take part: how it stands, by which node and session, and what it can do now. */
+/** Shows one of the two playground clients: its state, its znode, its session and its available actions. */
 import { computed, ref } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
@@ -16,7 +16,7 @@ const { connectionId, who, recipe, path, canBegin, nowMs } = defineProps<{
   who: PracticeWho;
   recipe: PracticeRecipe;
   path: string;
-  /** False while the path is none. */
+  /** Whether the client can start. It is false while the path is invalid. */
   canBegin: boolean;
   nowMs: number;
 }>();
@@ -32,7 +32,7 @@ const client = computed(() =>
 const state = computed(() => client.value?.state ?? 'idle');
 const active = computed(() => client.value !== undefined && isAtIt(client.value) && state.value !== 'crashed');
 const busy = ref<boolean>(false);
-/** The last entry that it put into a queue. */
+/** The last entry that this client added to the queue. */
 const put = ref<string | null>(null);
 
 const sentence = computed(() => {
@@ -54,7 +54,10 @@ const sentence = computed(() => {
 const hex = (id: bigint): string => `0x${BigInt.asUintN(64, id).toString(16)}`;
 const session = computed(() => (client.value?.session == null ? null : hex(client.value.session)));
 const fence = computed(() => (client.value?.fence == null || recipe !== 'lock' ? null : hex(client.value.fence)));
-/** Without the id in front by which its maker finds it again: what counts in a line is the number behind. */
+/**
+ * The znode name without its protected-mode GUID prefix. Only the sequence number at the end determines the queue
+ * order.
+ */
 const nodeName = computed(() => {
   const path = client.value?.node;
   return path == null ? null : visible(path.slice(path.lastIndexOf('/') + 1).replace(/^_c_[0-9a-f-]{36}-/, '…'));

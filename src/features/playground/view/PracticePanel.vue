@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Two clients try a lock, an election, a queue, a counter or a service beside each other. It has its place below, so that
- * the views and the tree above show meanwhile what that does.
+ * Lets two clients try a lock, an election, a queue, a counter or a service side by side. It is a bottom panel, so that
+ * the tree and the views above it show the effects.
  */
 import { computed, onMounted } from 'vue';
 import { readVisible, visible } from '../../../core/model/visible-text.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The way from a view to trying out what it shows; there on local ensembles alone. */
+/** Opens the playground with the recipe that the current view shows. The button appears only for local ensembles. */
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';

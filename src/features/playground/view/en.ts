@@ -1,4 +1,4 @@
-/** Locks and their like, tried out by two clients on a local ensemble. */
+/** Messages for the playground, where two clients try locks and other recipes on a local ensemble. */
 
 export const practice = {
   label: 'Try locks, elections, queues, counters and services',

@@ -1,4 +1,4 @@
-/** Where locks and their like can be tried out: nobody else's work may wait for them. */
+/** The playground is limited to writable local ensembles, so that its locks cannot block real clients. */
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 

@@ -1,4 +1,4 @@
-/** Locks and their like, tried out by two clients on a local ensemble: what is tried where, and how each stands. */
+/** Holds the playground state of each connection: the selected recipe, its path, and the states of the two clients. */
 
 import { defineStore } from 'pinia';
 import { PRACTICE_RECIPES, type PracticeClient, type PracticeRecipe, type PracticeWho } from '../contract.ts';
@@ -8,10 +8,12 @@ import { useConnectionState } from '../../../app/view/stores/connection-state.ts
 export { PRACTICE_CLIENTS as CLIENTS, PRACTICE_RECIPES as RECIPES } from '../contract.ts';
 export type { PracticeClient, PracticeRecipe, PracticeWho } from '../contract.ts';
 
-/** What is had for a time. */
+/**
+ * A recipe that a client joins and later leaves. The counter is excluded because an increment is a single operation.
+ */
 export type LastingRecipe = Exclude<PracticeRecipe, 'counter'>;
 
-/** Where the views of locks and services look by themselves. */
+/** These paths are below the well-known paths that the Locks and Services views scan by default. */
 const PATHS: Readonly<Record<PracticeRecipe, string>> = {
   lock: '/locks/try',
   election: '/election/try',
@@ -33,7 +35,11 @@ export const usePracticeStore = defineStore('practice', () => {
 
   backend().on('playground.changed', ({ connectionId, clients }) => put(connectionId, { clients }));
 
-  /** What runs already, in another window perhaps. @throws ApiError */
+  /**
+   * Loads the clients that are already running, which another window may have started.
+   *
+   * @throws ApiError
+   */
   const load = async (connectionId: string): Promise<void> =>
     put(connectionId, { clients: await backend().call('playground.list', { connectionId }) });
 
@@ -44,10 +50,10 @@ export const usePracticeStore = defineStore('practice', () => {
   }
 
   let entries = 0;
-  /** Tells one entry of a queue from the next. */
+  /** Returns a new number, so that the queue entries have distinct texts. */
   const nextEntry = (): number => ++entries;
 
-  /** What one of the two does; each throws ApiError. */
+  /** Returns the actions of one client. Each action can throw ApiError. */
   const actions = (connectionId: string, who: PracticeWho) => ({
     begin: (recipe: LastingRecipe, path: string, name: string) =>
       backend().call('playground.begin', { connectionId, who, recipe, path, name }),

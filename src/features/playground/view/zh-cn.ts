@@ -1,4 +1,4 @@
-/** Locks and their like, tried out by two clients on a local ensemble. */
+/** Messages for the playground, where two clients try locks and other recipes on a local ensemble. */
 
 import type { practice as en } from './en.ts';
 import type { Causes, Same } from '../../../app/view/i18n/same.ts';

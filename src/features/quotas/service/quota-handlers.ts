@@ -1,4 +1,7 @@
-/** Quotas, read and written as zkCli's `listquota`, `setquota` and `delquota` do: servers check nothing of it. */
+/**
+ * Reads and writes quotas exactly as zkCli's `listquota`, `setquota` and `delquota` do, because the servers do not
+ * validate quota znodes.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { MultiOp, ZooKeeper } from '../../../core/client/api.ts';
@@ -29,7 +32,7 @@ import type { Journal } from '../../../app/service/history/journal.ts';
 import type { Kept } from '../../../app/service/history/keep.ts';
 import { prepareTransaction, sendRecordedMulti } from '../../../app/service/history/record-multi.ts';
 
-/** Folders below /zookeeper/quota that one look lists. */
+/** The maximum number of znodes below /zookeeper/quota that one call lists. */
 export const QUOTA_FOLDERS_MAX = 500;
 const AT_ONCE_MAX = 16;
 
@@ -76,7 +79,7 @@ async function readQuota(client: ZooKeeper, path: string, signal: CancelSignal):
   };
 }
 
-/** The quotas above, at and below a path, for a session without a chroot. */
+/** Lists the quotas on a path, its ancestors and its descendants. The session must have no chroot. */
 export async function listQuotas(client: ZooKeeper, path: string, signal: CancelSignal): Promise<Result<'quotas.list'>> {
   const limited = pathLineage(path).slice(1, -1);
   let level = [path === '/' ? QUOTA_ROOT : QUOTA_ROOT + path];
@@ -143,14 +146,17 @@ async function writeQuota(
   feed.addWrite('delete', node, reply, null, command);
 }
 
-/** @throws UnsupportedError if there is a hard limit that the server would not enforce */
+/** @throws UnsupportedError if there is a hard limit that the server would not enforce. */
 export async function refuseUnsupportedLimits(client: ZooKeeper, limits: ReadonlyMap<string, number>): Promise<void> {
   if (!['countHardLimit', 'byteHardLimit'].some((key) => (limits.get(key) ?? -1) >= 0)) return;
   const server = await client.identifyServer();
   if (server.features.hardQuotas === 'no') throw new UnsupportedError('hardQuotas', server);
 }
 
-/** What goes with a quota, children first: its limits, its counts, and the folders that hold nothing else (DelQuotaCommand). */
+/**
+ * Returns the znodes to delete with a quota, children first: its limits, its stats, and any ancestors that would be
+ * left empty (DelQuotaCommand).
+ */
 export async function quotaNodes(client: ZooKeeper, path: string, signal: CancelSignal): Promise<string[]> {
   const nodes = [limitsPath(path), statsPath(path)];
   for (const above of pathLineage(path).slice(1).reverse()) {
@@ -160,7 +166,10 @@ export async function quotaNodes(client: ZooKeeper, path: string, signal: Cancel
   return nodes;
 }
 
-/** The stats node comes last: servers count the subtree when it is made (DataTree.createNode). */
+/**
+ * Builds the operations that create a quota. The stats znode comes last, because servers count the subtree when it is
+ * created (DataTree.createNode).
+ */
 export async function quotaCreation(
   client: ZooKeeper,
   path: string,

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The quota of one node: soft and hard limits on the nodes and bytes of its subtree, beside what is used. */
+/**
+ * Edits the quota of one znode: the soft and hard limits on the znode count and the bytes of its subtree. It also shows
+ * the current usage.
+ */
 import { computed, reactive, ref, watch } from 'vue';
 import type { QuotaLimits } from '../contract.ts';
 import { COUNTS, readAmount, SIZES } from '../../../core/filter/amounts.ts';
@@ -58,7 +61,7 @@ watch(
 );
 const used = computed(() => own.value?.used ?? { count: nodes.value, bytes: null });
 
-/** NaN for what is no limit. */
+/** The parsed limits. An empty field gives null, and invalid input gives NaN. */
 const limits = computed(() =>
   each((key) => {
     if (typed[key].trim() === '') return null;

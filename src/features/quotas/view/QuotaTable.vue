@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The quotas that concern a subtree, each with its use; a row opens it to be edited. */
+/**
+ * Lists the quotas that apply to a subtree or to parts of it, with their usage. Clicking a row opens the quota for
+ * editing.
+ */
 import { computed } from 'vue';
 import type { Quota } from '../contract.ts';
 import { mayHaveQuota } from '../../../core/model/quota-nodes.ts';

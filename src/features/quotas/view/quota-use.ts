@@ -1,4 +1,4 @@
-/** How much of a quota is used. */
+/** Computes how much of a quota is used. */
 
 import type { Quota } from '../contract.ts';
 
@@ -6,7 +6,10 @@ export const QUOTA_MEASURES = ['count', 'bytes'] as const;
 export type QuotaMeasure = (typeof QUOTA_MEASURES)[number];
 export const HARD_LIMITS = { count: 'countHardLimit', bytes: 'byteHardLimit' } as const;
 
-/** Where there is a hard limit, servers do not look at the soft one (ZooKeeperServer.checkQuota). */
+/**
+ * Returns the usage and the effective limit. Servers ignore the soft limit if a hard limit is set
+ * (ZooKeeperServer.checkQuota).
+ */
 export function useOf({ limits, used }: Quota, measure: QuotaMeasure) {
   const hard = limits[HARD_LIMITS[measure]];
   const limit = hard ?? limits[measure];

@@ -1,4 +1,4 @@
-/** The quotas above, at and below a path, for whoever shows them. */
+/** Loads and writes the quotas on a path, its ancestors and its descendants. */
 
 import { ref, shallowReactive, watch } from 'vue';
 import type { Quota, QuotaLimits } from '../contract.ts';
@@ -6,12 +6,12 @@ import type { Failure } from '../../../app/contract/shapes.ts';
 import { backend, failureOf } from '../../../app/view/stores/backend.ts';
 import { abilitiesOf, useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
-/** Grows with each write from this window: all who show quotas read them again. */
+/** Incremented after each quota write from this window, so that all components that show quotas reload them. */
 const writes = ref(0);
 
 export function useQuotas(connectionId: string, path: () => string) {
   const connection = useConnectionsStore().byId.get(connectionId);
-  /** A file has none, and from within a chroot they cannot be seen. */
+  /** Quotas are not available for an opened file, and are not visible inside a chroot. */
   const reachable = abilitiesOf(connection).servers && (connection?.chroot.length ?? 0) <= 1;
   const state = shallowReactive<{ quotas: readonly Quota[] | null; more: boolean; failure: Failure | null }>({
     quotas: null,
@@ -30,13 +30,21 @@ export function useQuotas(connectionId: string, path: () => string) {
   }
   watch([path, writes], read, { immediate: true });
 
-  /** @param shown the quota as it was shown @throws ApiError */
+  /**
+   * Writes the limits.
+   *
+   * @param displayedQuota The quota that the user saw. It is used to detect a concurrent change.
+   * @throws ApiError
+   */
   async function write(limits: QuotaLimits, shown: Quota | undefined): Promise<void> {
     await backend()
       .call('quotas.write', { connectionId, path: path(), limits, shown: shown?.mzxid ?? null })
       .finally(() => writes.value++);
   }
-  /** Nodes at and below the path, for one that has no quota to count them; null where that cannot be had. */
+  /**
+   * Counts the znodes in the subtree, for a path that has no quota statistics yet. Returns null if the count is not
+   * available.
+   */
   const countNodes = (): Promise<number | null> =>
     backend()
       .call('tree.countNodes', { connectionId, path: path() })

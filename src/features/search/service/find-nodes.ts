@@ -1,4 +1,7 @@
-/** The nodes that fit a filter, told as they are found. Must hold: a value is read only where name, stat and ACL do not decide. */
+/**
+ * Finds the znodes that match a filter, and reports each as soon as it is found. A value is read only if the name, stat
+ * and ACL do not decide the match.
+ */
 
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
 import type { Hit } from '../contract.ts';
@@ -11,10 +14,13 @@ import { UNPACKED_AMONG_MANY_BYTES_MAX } from '../../../core/values/open-value.t
 import { valueText } from '../../../core/values/value-text.ts';
 import { noteUnreadable, visitAll, type Walking } from '../../../app/service/scan/ground.ts';
 
-/** Characters of each part of an excerpt. */
+/** The maximum length of each part of an excerpt: the match, and the text before and after it. */
 const EXCERPT_MAX = 160;
 
-/** @throws UsageError KindsUnknown, NotInFile where the source cannot answer the filter; as visitAll */
+/**
+ * @throws UsageError (KindsUnknown, NotInFile) if the source lacks the data that the filter needs, or any error of
+ *   `scanSubtree`.
+ */
 export async function findNodes(
   walking: Walking,
   filter: Filter,
@@ -73,7 +79,7 @@ export async function findNodes(
   );
 }
 
-/** What is inside the layers. Of bytes that nothing can read, whatever in them is UTF-8. */
+/** Decodes a value into searchable text. Bytes in an unknown format are read as UTF-8 as far as possible. */
 function textsOf(data: Uint8Array | null): Pick<Candidate, 'text' | 'storedText'> & { readonly unopened: boolean } {
   if (data === null) return { text: '', unopened: false };
   const { opened, text, reader } = valueText(data, { bytesMax: UNPACKED_AMONG_MANY_BYTES_MAX });
@@ -102,7 +108,7 @@ function excerptOf(filter: Filter, text: string | null): Hit['excerpt'] {
   if (place === null) return null;
   const { start } = place;
   const end = Math.min(place.end, start + EXCERPT_MAX);
-  // A copy: a slice would keep the whole value in memory, and may end in half a character.
+  // Copy the text, because a slice would keep the whole value in memory and may end in half a surrogate pair.
   const part = (from: number, to: number): string => decodeUtf8(encodeUtf8(text.slice(Math.max(0, from), to)));
   return {
     before: part(start - EXCERPT_MAX, start).replace(/^[^]*[\r\n]/, ''),

@@ -1,4 +1,7 @@
-/** A node knows the session of its owner; only servers know from which machine that is connected. */
+/**
+ * Resolves client hosts to session ids for filters. A znode records only its owner's session, and only the servers know
+ * which host that session connects from.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { conditionsOf, type Filter } from '../../../core/filter/filter.ts';
@@ -11,10 +14,10 @@ import type { Asking } from '../../../app/service/server-queries/asking.ts';
 import { connectionsBySession } from '../../sessions/service/find-sessions.ts';
 
 /**
- * The sessions of the machines that a filter names. Nobody is asked where it names none.
+ * Returns the sessions of each host that a filter names. No server is queried if it names none.
  *
- * @param asking null for a file
- * @throws UsageError ClientsUnknown unless every server that serves tells its clients; CancelledError
+ * @param queryContext Null for a file.
+ * @throws UsageError (ClientsUnknown) unless every serving server lists its clients, or CancelledError.
  */
 export async function sessionsOfMachines(
   filter: Filter,

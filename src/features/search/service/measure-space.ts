@@ -1,4 +1,7 @@
-/** What fills a tree, by the stats of all its nodes. Must hold: no value is read; memory holds the open folders and the largest few. */
+/**
+ * Measures the space usage of a tree from the stats of all its znodes. No value is read, and only the current ancestors
+ * and the largest items are held in memory.
+ */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
 import type { Bulk, SpaceReport, Subtree } from '../contract.ts';
@@ -7,16 +10,18 @@ import { nodeName, parentPath } from '../../../core/model/zpath.ts';
 import { isLeft } from '../../../core/transfer/source.ts';
 import { noteUnreadable, visitAll, type Walking } from '../../../app/service/scan/ground.ts';
 
-/** By bytes, and as many by nodes. */
+/** The number of largest subtrees that are kept by size, and again by znode count. */
 const SUBTREES_MAX = 1_000;
 const BULKS_MAX = 50;
-/** A reply to getChildren without a name: its header, and their number. */
+/** The size of a getChildren reply with no names: the header and the count. */
 const EMPTY_LIST_BYTES = 20;
 
-/** What a name takes in the list of its parent. */
+/** Returns the bytes that a znode's name adds to its parent's getChildren reply. */
 const listedBytes = (path: string): number => 4 + encodeUtf8(nodeName(path)).length;
 
-/** The largest few of many. Of equal ones the shorter path stays, so that none stays without what is above it. */
+/**
+ * Keeps the largest items of a stream. On a tie the shorter path wins, so that no znode is kept without its ancestors.
+ */
 class Largest<T extends { readonly path: string }> {
   readonly #most: number;
   readonly #order: (a: T, b: T) => number;
@@ -40,7 +45,7 @@ class Largest<T extends { readonly path: string }> {
   }
 }
 
-/** A node whose children have all been added to it. */
+/** The size of a znode's subtree, which is complete once all its children have been added. */
 export interface Measured extends Subtree {
   readonly depth: number;
   readonly ownBytes: number;
@@ -55,10 +60,13 @@ const subtreeOf = ({ path, bytes, nodes, ephemerals }: Subtree): Subtree => ({
   ephemerals: Math.round(ephemerals),
 });
 
-/** Keeps of measured nodes what a report shows. */
+/** Collects the largest subtrees, values and child lists for a space usage report. */
 export class SpaceTally {
   readonly #depthMax: number;
-  /** The children of the root have lists of their own: one large subtree does not push its small neighbours out. */
+  /**
+   * The children of the root have separate lists, so that the contents of one large subtree cannot push out its smaller
+   * siblings.
+   */
   readonly #subtrees = [0, 1].map(() => [
     new Largest<Subtree>(SUBTREES_MAX, ({ bytes }) => bytes),
     new Largest<Subtree>(SUBTREES_MAX, ({ nodes }) => nodes),
@@ -102,7 +110,11 @@ export const measured = (path: string, depth: number, bytes: number, ephemeral: 
   namesBytes: 0,
 });
 
-/** @param weight for how many children it stands */
+/**
+ * Adds a child's sizes to its parent.
+ *
+ * @param weight The number of children that this one represents in a sample.
+ */
 export function addChild(parent: Measured, child: Measured, weight: number): void {
   parent.bytes += child.bytes * weight;
   parent.nodes += child.nodes * weight;
@@ -110,7 +122,12 @@ export function addChild(parent: Measured, child: Measured, weight: number): voi
   parent.namesBytes += listedBytes(child.path) * weight;
 }
 
-/** @param depthMax subtrees further below the root are counted, and not listed @throws as visitAll */
+/**
+ * Measures the subtree at `root` exactly.
+ *
+ * @param maxDepth Deeper subtrees are included in the totals, but not listed.
+ * @throws Any error of `scanSubtree`.
+ */
 export async function measureSpace(walking: Walking, root: string, depthMax = Infinity): Promise<SpaceReport> {
   const tally = new SpaceTally(depthMax);
   const open: Measured[] = [];

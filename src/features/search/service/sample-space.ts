@@ -1,6 +1,6 @@
 /**
- * What fills a large tree, from some of its nodes: level by level a few children of each folder stand for all of them.
- * Must hold: the requests are bounded whatever the tree is like. One large node among many small ones may be missed.
+ * Estimates the space usage of a large tree by sampling a few children of each parent, level by level. The number of
+ * requests is bounded for any tree, but one large znode among many small ones may be missed.
  */
 
 import { below, shuffled, type Random } from '../../../core/base/random.ts';
@@ -17,16 +17,23 @@ import { addChild, measured, measureSpace, SpaceTally, type Measured } from './m
 
 export const SAMPLE_NODES_MAX = 10_000;
 const LEVEL_NODES_MAX = 1_000;
-/** Of the folders of one level that are alike wide, the next is listed until so many names have come. */
+/** Parents of one level with a similar number of children are listed until this many names have been received. */
 const NAMES_OF_ALIKE = 20_000;
-/** Of the whole sample: a list is one reply, which the server builds in one piece. */
+/**
+ * The limit on names for the whole sample. Listing is costly, because the server builds each child list as a single
+ * reply.
+ */
 const NAMES_MAX = 1_000_000;
 const AT_ONCE_MAX = 16;
 
-/** Folders within a factor of four of each other count as alike wide. */
+/** Groups parents by their number of children. The counts in one class are within a factor of four. */
 const widthOf = ({ children }: Measured): number => Math.floor(Math.log2(children) / 2);
 
-/** A file costs nobody anything, and is counted. @throws KeeperError NoNode for the root; as Endpoint.read */
+/**
+ * Estimates space usage from a sample. A file is measured exactly instead, because that puts no load on a server.
+ *
+ * @throws KeeperError (NoNode) if `root` does not exist, or any read error of the endpoint.
+ */
 export async function sampleSpace(
   walking: Walking,
   root: string,
@@ -49,7 +56,7 @@ class Sample {
   readonly #reader: NodeReader;
   readonly #random: Random;
   readonly #isLeftOut: (path: string) => boolean;
-  /** Of each folder that was listed: the children that were read, and for how many each stands. */
+  /** For each listed parent, the children that were sampled and the number of children that each represents. */
   readonly #drawn = new Map<Measured, { readonly children: Measured[]; readonly weight: number }>();
   #names = 0;
 
@@ -79,7 +86,10 @@ class Sample {
     );
   }
 
-  /** One that was not listed is taken to be like those beside it; without any, its children are counted as empty. */
+  /**
+   * Estimates a parent's subtree. An unlisted parent is assumed to resemble the sampled ones of its level and width
+   * class. If there are none, its children count as empty.
+   */
   #estimate(folder: Measured, level: readonly Measured[]): void {
     const own = this.#drawn.get(folder);
     const children =
@@ -116,7 +126,7 @@ class Sample {
       counts,
     } = this.#walking;
     let room = Math.min(LEVEL_NODES_MAX, Math.ceil((SAMPLE_NODES_MAX - counts.nodes) / 4));
-    // The narrow ones first: what they leave of their share goes to the wide ones.
+    // Parents with few children come first, so that the unused part of their share goes to those with many.
     const folders = this.#toList(level, room).sort((a, b) => a.children - b.children);
     const shares = folders.map(({ children }, at) => {
       const share = Math.min(children, Math.floor(room / (folders.length - at)));
@@ -152,7 +162,7 @@ class Sample {
     return folders;
   }
 
-  /** Paths of some children: one by chance out of each of so many stretches of the list. */
+  /** Divides the child list into `share` equal segments, and returns the path of one random child from each. */
   async #draw(folder: Measured, share: number): Promise<string[]> {
     await this.#walking.control.grant(1);
     const listing = await this.#reader.names(folder.path);

@@ -1,4 +1,7 @@
-/** Searches and measurings of open sources: each in a session of its own, so that browsing is not slowed, and ended with its view. */
+/**
+ * Runs searches and space measurements on open sources. Each scan uses its own session, so that browsing is not slowed
+ * down, and stops when its view closes.
+ */
 
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import type { Params } from '../../../app/contract/contract.ts';
@@ -24,7 +27,7 @@ import { sampleSpace } from './sample-space.ts';
 
 export const WALKS_MAX = 4;
 const PROGRESS_INTERVAL_MS = 150;
-/** More in one event would cost the window a frame. */
+/** More hits in one event would make the renderer drop a frame. */
 const HITS_AT_ONCE_MAX = 500;
 
 export interface WalksParts extends SessionParts {
@@ -148,7 +151,7 @@ export class Walks {
       throttle.stop();
       send();
       release();
-      // Reads that are still under way must not open another session.
+      // Cancel first, so that reads still in flight do not open another session.
       control.cancel();
       this.#running.delete(control);
       await endpoint?.close();

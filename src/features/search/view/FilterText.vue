@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A filter with its own words in the accent, and what is wrong in it underlined. */
+/** Shows a search filter with its keywords highlighted and any syntax error underlined. */
 import { computed } from 'vue';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
 

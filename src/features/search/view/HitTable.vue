@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What was found: sorted by its heads, under its parents if wished. A click opens a node; on its box, or with a key held, it chooses. */
+/**
+ * Shows the search results in a sortable table, optionally grouped by parent. A click opens a znode. A click on the
+ * checkbox, or with a modifier key, selects it.
+ */
 import { ChevronDown, ChevronRight, Zap } from '@lucide/vue';
 import { computed, ref, shallowRef } from 'vue';
 import type { Hit } from '../contract.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a search will cost, before anything is read for it. */
+/** Shows the expected size and duration of a search before it starts. */
 import { computed, ref, watch } from 'vue';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The field for a filter (the ARIA combobox pattern): Tab takes what is offered, Enter starts, a mistake is underlined and said. */
+/**
+ * The input for a search filter, which follows the ARIA combobox pattern. Tab accepts a completion and Enter starts the
+ * search. A syntax error is underlined and explained.
+ */
 import { Search } from '@lucide/vue';
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import { WORDS, type Word } from '../../../core/filter/filter.ts';
@@ -40,7 +43,7 @@ const choices = computed(() =>
       ? paths.offered.value.slice(0, PATHS_MAX).map((path) => asToken(visible(path)))
       : offers.value.words,
 );
-/** What is still being typed is no mistake yet. */
+/** An error at the caret is not shown until the user submits, because the token may be incomplete. */
 const said = computed(() => (problem !== null && (tried.value || problem.end < caret.value) ? problem : null));
 watch([typed, offering], () => (chosen.value = -1));
 
@@ -49,7 +52,7 @@ function follow(): void {
   scrolled.value = input.value?.scrollLeft ?? 0;
 }
 
-/** Also while an input method composes: the letters that are seen are drawn from the model. */
+/** Updates the model during IME composition too, because the visible text is rendered from the model. */
 function onInput(): void {
   typed.value = input.value?.value ?? '';
   offering.value = true;

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Before a search: filters of lately, those that are often asked, and the words. They fill the field, and do not run. */
+/**
+ * Shows recent filters, example filters and the filter keywords before a search. Clicking one fills the input but does
+ * not start a search.
+ */
 import { computed } from 'vue';
 import { WORDS, type Word } from '../../../core/filter/filter.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Search: the filter, what it will cost, the hits as they come, and what can be done to those that are chosen. */
+/**
+ * The Search view. It shows the filter, the cost estimate, the results as they arrive, and the actions for the selected
+ * results.
+ */
 import { Download, Replace } from '@lucide/vue';
 import { computed, onActivated, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { HistoryOperation } from '../../../app/contract/history.ts';
@@ -54,14 +57,14 @@ const { state } = walk;
 const field = useTemplateRef<{ focus: () => void }>('field');
 const layout = ref<'parents' | 'list'>('parents');
 const chosen = shallowRef<ChosenRows>(NONE_CHOSEN);
-/** The last that this app had written when the search began. */
+/** The newest operation in History when the search started. A later write makes the results outdated. */
 const writtenBefore = shallowRef<HistoryOperation | null>(history.newest);
 const outdated = computed(
   () => history.newest !== writtenBefore.value && history.newest?.profileId === workbench.desk(connectionId)?.profileId,
 );
 
 const reading = computed(() => parseFilter(search.typed));
-/** Of the last filter that could be read. */
+/** The inputs of the cost estimate. They come from the last valid filter. */
 const cost = computed<{ root: string; values: boolean }>((before) => {
   const { filter } = reading.value;
   return filter === null
@@ -102,7 +105,10 @@ function start(typed = search.typed): void {
   else if (reading.value.filter !== null) void store.run(connectionId, cost.value.root);
 }
 
-/** In all hits, unless some are chosen. Where writes are not allowed yet, the bar that comes with a choice offers that. */
+/**
+ * Starts a replacement in the selected results, or in all results if none is selected. On a read-only connection it
+ * only selects them, and the selection bar offers to allow writes.
+ */
 function replace(): void {
   if (chosen.value.names.size === 0)
     chosen.value = { anchor: null, names: new Set(search.hits.map(({ path }) => path)) };
@@ -114,7 +120,10 @@ function fill(filter: string): void {
   field.value?.focus();
 }
 
-/** On production the cost is seen first. */
+/**
+ * Handles a request from another view. On a production connection the search does not start automatically, so that the
+ * user sees the cost first.
+ */
 function arrive(): void {
   if (search.wish === 'run' && !access.value.production) start();
   search.wish = null;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a walk could not look into: counted and named, never hidden. */
+/** Reports the znodes that a scan could not fully examine, with their count and example paths. */
 import type { WalkCounts } from '../../../app/contract/scan.ts';
 import { visible } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

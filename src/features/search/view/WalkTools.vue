@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The hand on a search or a measuring: its pace, and while it is under way pause and stop. */
+/** The controls of a search or a size analysis: the speed, and Pause and Stop buttons while the scan is running. */
 import { Pause, Play } from '@lucide/vue';
 import { computed } from 'vue';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';

@@ -1,4 +1,4 @@
-/** Hits as the rows of their table, and as a file. */
+/** Converts search hits to table rows and to CSV. */
 
 import type { Hit } from '../contract.ts';
 import { conditionsOf, type Filter } from '../../../core/filter/filter.ts';
@@ -11,7 +11,7 @@ import { inGroups, type Group, type Order } from '../../../app/view/components/p
 export const HIT_COLUMNS = ['path', 'dataLength', 'numChildren', 'mtime', 'version'] as const;
 export type HitRow = Hit | Group<Hit>;
 
-/** They come in the order of their paths; of the other columns the largest and newest is what is looked for. */
+/** Sorts the hits. They already arrive in path order. The other columns sort with the largest or newest value first. */
 export function sortedHits(hits: readonly Hit[], { key, reversed }: Order): readonly Hit[] {
   const field = HIT_COLUMNS.find((column) => column === key) ?? 'path';
   const sorted =
@@ -24,13 +24,16 @@ export function sortedHits(hits: readonly Hit[], { key, reversed }: Order): read
   return reversed ? sorted.toReversed() : sorted;
 }
 
-/** Each parent, then its hits unless it is closed. */
+/** Returns a row for each parent, followed by its hits unless the group is collapsed. */
 export const byParent = (hits: readonly Hit[], closed: ReadonlySet<string>): readonly HitRow[] =>
   inGroups(hits, ({ path }) => parentPath(path) ?? '/').flatMap((group): HitRow[] =>
     closed.has(group.name) ? [group] : [group, ...group.rows],
   );
 
-/** For a change of the hits: a replacement has to meet all that the search met, also in other capitals. */
+/**
+ * Returns the znode versions and the search text for a bulk edit of the hits. The replacement must match everything
+ * that the search matched, so it ignores case when necessary.
+ */
 export function foundBy(filter: Filter | null, hits: readonly Hit[]): Found {
   const [pattern] = (filter === null ? [] : conditionsOf(filter, true)).flatMap((each) =>
     each.on === 'value' ? each.pattern : [],
@@ -48,11 +51,18 @@ export function foundBy(filter: Filter | null, hits: readonly Hit[]): Found {
   };
 }
 
-/** A spreadsheet runs what begins like a formula, even in quotes. */
+/**
+ * Quotes a CSV cell. Text that starts like a formula gets an apostrophe prefix, because spreadsheets evaluate it even
+ * inside quotes.
+ */
 const cell = (text: string): string =>
   `"${(/^\s*[=+\-@]|^[\t\r]/.test(text) ? `'${text}` : text).replaceAll('"', '""')}"`;
 
-/** With a byte order mark, without which Excel does not read UTF-8. @param found what is shown of a hit's value */
+/**
+ * Formats the hits as CSV with a byte order mark, which Excel needs to read UTF-8.
+ *
+ * @param formatExcerpt Returns the text to show for a hit's value.
+ */
 export function hitsAsCsv(hits: readonly Hit[], found: (hit: Hit) => string): string {
   const lines = hits.map((hit) => {
     const { path, stat } = hit;

@@ -1,4 +1,7 @@
-/** The search and the measuring of each connection. They go on while other tabs are looked at, and end with their own. */
+/**
+ * Holds the search and the size analysis of each connection. A scan continues while another tab is active, and stops
+ * when its own tab closes.
+ */
 
 import { defineStore } from 'pinia';
 import { effectScope, markRaw, shallowReactive, watch } from 'vue';
@@ -13,18 +16,18 @@ const LATELY_MAX = 8;
 
 export interface SearchState {
   readonly walk: Walk;
-  /** What stands in the field. */
+  /** The text in the filter input. */
   typed: string;
-  /** The filter that the hits are of. */
+  /** The filter that produced the current hits. */
   ran: string;
   hits: readonly Hit[];
-  /** Asked for from elsewhere in the window, until the view has done it. */
+  /** An action that another part of the UI has requested. The view resets it to null after handling it. */
   wish: 'focus' | 'run' | null;
 }
 
 export interface SpaceState {
   readonly walk: Walk;
-  /** The subtree that is looked at: that of the report, or one within it. */
+  /** The path of the displayed subtree: the root of the report or one of its descendants. */
   path: string;
   report: SpaceReport | null;
 }
@@ -43,7 +46,11 @@ function createViewStates(connectionId: string, isProduction: boolean): ViewStat
   };
 }
 
-/** Stops the walk of a view when its tab closes. @returns a function that removes the watchers */
+/**
+ * Stops the scan of a view when its tab closes.
+ *
+ * @returns A function that removes the watchers.
+ */
 function stopWalksOnTabClose(states: ViewStates, isTabOpen: (view: keyof ViewStates) => boolean): () => void {
   // The scope is detached so that it outlives the component that first asked for the state.
   const scope = effectScope(true);
@@ -78,7 +85,11 @@ export const useSearchStore = defineStore('search', () => {
     states.delete(connectionId);
   });
 
-  /** Searches by what stands in the field. @param root of that filter */
+  /**
+   * Runs the search with the filter in the input.
+   *
+   * @param root The root path of that filter.
+   */
   async function run(connectionId: string, root: string): Promise<void> {
     const { search } = of(connectionId);
     const filter = search.typed.trim();

@@ -1,4 +1,4 @@
-/** How far a search or a measuring is, in a line. */
+/** Formats the progress of a search or a size analysis as one line. */
 
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

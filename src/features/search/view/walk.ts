@@ -1,4 +1,6 @@
-/** A search or a measuring as a view follows it: how far it is, paused, stopped. Must hold: a new one ends the one before. */
+/**
+ * Controls one search or size analysis and tracks its progress for a view. Starting a new scan stops the previous one.
+ */
 
 import { shallowReactive } from 'vue';
 import type { EventPayload } from '../../../app/contract/contract.ts';
@@ -8,7 +10,6 @@ import type { Failure } from '../../../app/contract/shapes.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
 import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
 
-/** Nodes a second. */
 export const GENTLE_RATE = 2_000;
 export type WalkPace = 'gentle' | 'quick';
 
@@ -16,11 +17,11 @@ export interface WalkState {
   phase: 'idle' | 'running' | 'paused' | 'stopped' | 'failed' | 'done';
   pace: WalkPace;
   counts: WalkCounts;
-  /** Nodes that it has to go through, where that is known. */
+  /** The total number of znodes to scan, or null if it is unknown. */
   total: number | null;
-  /** Lately; 0 before that is known. */
+  /** The recent scan rate in znodes per second, or 0 before the first measurement. */
   perSecond: number;
-  /** For a connection. */
+  /** Whether the scan is waiting for the connection to be restored. */
   waiting: boolean;
   failure: Failure | null;
   endedAtMs: number;
@@ -64,7 +65,12 @@ export class Walk {
     return this.state.pace === 'gentle' ? GENTLE_RATE : null;
   }
 
-  /** Nodes at and below a path. A server goes through all its paths for it, so that the answer is kept a while. @throws ApiError */
+  /**
+   * Returns the number of znodes in a subtree. The result is cached, because the server iterates over all its paths to
+   * compute it.
+   *
+   * @throws ApiError
+   */
   async costOf(path: string): Promise<number | null> {
     if (this.#cost?.path === path && Date.now() - this.#cost.atMs < COST_KEPT_MS) return this.#cost.nodes;
     const { nodes } = await backend().call('tree.countNodes', { connectionId: this.#connectionId, path });
@@ -72,7 +78,12 @@ export class Walk {
     return nodes;
   }
 
-  /** @param root where it begins; null where it does not go through all nodes @returns null unless it came to its end */
+  /**
+   * Runs a scan.
+   *
+   * @param root The root of the scan, or null if the scan only takes a sample.
+   * @returns The result, or null if the scan was stopped or failed.
+   */
   async run<T>(
     root: string | null,
     call: (asked: Asked, signal: AbortSignal) => Promise<T>,
@@ -90,7 +101,7 @@ export class Walk {
       this.#follow(progress);
       if (progress.hits.length > 0) onHits?.(progress.hits);
     });
-    // What fails here fails the walk, too, and is said there.
+    // Errors of the count are ignored. The same error also fails the scan, which reports it.
     if (root !== null)
       this.costOf(root).then(
         (total) => set({ total }),
@@ -119,7 +130,7 @@ export class Walk {
     this.#mark = { atMs: Date.now(), nodes: counts.nodes };
   }
 
-  /** The tree is another one now. */
+  /** Stops the scan and clears the cached count. Call it when the tree has been replaced. */
   reset(): void {
     this.stop('idle');
     this.#cost = null;

@@ -1,4 +1,4 @@
-/** Search, its filter, and what all walks through the tree say. */
+/** Messages for the Search view and its filter syntax, and the progress messages that all tree scans share. */
 
 import type * as en from './en.ts';
 import type { Same } from '../../../app/view/i18n/same.ts';

@@ -75,7 +75,7 @@ export function addLookCommands(
 const watchesOption = (): Option =>
   new Option('--watches', 'also ask who watches what: with many watches this slows the servers down');
 
-/** @throws InvalidArgumentError */
+/** @throws InvalidArgumentError if the text is not an integer from 1024 to 2^31 - 1. */
 function subjectOf(word: string): { readonly path: string } | { readonly session: bigint } {
   if (word.startsWith('/')) return { path: readPath(word) };
   const session = parseId(word);

@@ -1,6 +1,7 @@
 /**
- * Queries every server for its connections, and the leader for sessions and ephemeral znodes. A long `dump` is requested
- * only on demand. A session that no server lists is disconnected only if the round has no gap.
+ * Queries every server for its connections, and the leader for sessions and ephemeral znodes. A large `dump` is
+ * requested only on demand. A session that no server lists counts as disconnected only if all connection lists are
+ * complete.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -21,7 +22,7 @@ import { parseDump, type SessionDump } from './parse-dump.ts';
 import { parseWatchSummary } from './parse-watches.ts';
 
 export const SERVERS_AT_ONCE_MAX = 16;
-/** More ephemeral nodes, or sessions, make `dump` a question that a busy leader feels. */
+/** With more ephemeral znodes and sessions than this, `dump` puts a noticeable load on a busy leader. */
 const DUMP_LINES_MAX = 20_000;
 
 export type ServerClients = SessionsServer & ConnectionList;
@@ -30,7 +31,7 @@ export interface ClientsRound {
   readonly atMs: number;
   readonly servers: readonly ServerClients[];
   readonly dump: SessionDump | null;
-  /** It would be long, and was not asked for. */
+  /** Whether `dump` was skipped because its reply would be large. */
   readonly dumpLeft: boolean;
   /** Why a session that no server lists may still be connected. Null if every connection of the ensemble is listed. */
   readonly gap: ConnectionListGap | null;
@@ -48,8 +49,10 @@ interface ServerState {
 type ServerReply = ServerClients & ServerState;
 
 /**
- * @param everything requests `dump` even if it is long
- * @throws CancelledError
+ * Collects the connections, sessions and ephemeral znodes of an ensemble.
+ *
+ * @param forceDump Whether to request `dump` even if its reply is large.
+ * @throws CancelledError if `signal` aborts.
  */
 export async function askClients(asking: Asking, everything: boolean, signal?: CancelSignal): Promise<ClientsRound> {
   const first = await mapPooled(asking.servers, SERVERS_AT_ONCE_MAX, signal, (server) =>
@@ -70,7 +73,11 @@ export async function askClients(asking: Asking, everything: boolean, signal?: C
   };
 }
 
-/** Requests only the leader's `dump`. Returns null if it is unavailable or would be long. @throws CancelledError */
+/**
+ * Requests only the leader's `dump`. Returns null if it is unavailable or would be large.
+ *
+ * @throws CancelledError if `signal` aborts.
+ */
 export async function readDump(asking: Asking, signal?: CancelSignal): Promise<SessionDump | null> {
   const servers = await mapPooled(asking.servers, SERVERS_AT_ONCE_MAX, signal, async (address) => ({
     address,
@@ -128,7 +135,10 @@ function hasUnlistedSession(servers: readonly ServerReply[], dump: SessionDump |
   return [...(dump?.sessions ?? [])].some((session) => !listed.has(session));
 }
 
-/** A session that connects or moves during the round is in `dump` but not in the first lists. A second list has it. */
+/**
+ * Lists the connections a second time. A session that connected or moved during the query is in `dump`, but missing
+ * from the first lists.
+ */
 function listAgain(
   asking: Asking,
   servers: readonly ServerReply[],
@@ -152,7 +162,8 @@ async function askServerClients(
   const server = formatServer(address);
   const beganMs = asking.clock.monotonicMs();
   const srvr = await askWord(asking, address, 'srvr', signal);
-  // A frozen server would let each further word wait as long, while a lock shows its old holder.
+  // Give up on a server that hangs. Each further command would wait just as long, and meanwhile the UI would show a
+  // lock's old holder.
   if (srvr === null && asking.clock.monotonicMs() - beganMs > SERVER_TIMEOUT_MS / 2)
     return { ...NO_CONNECTION_LIST, server, address, report: null, connections: null, watches: null, refused: [] };
   const report = srvr === null ? null : parseSrvr(srvr);
@@ -186,7 +197,10 @@ async function askDump(
   return { dump, dumpLeft: false };
 }
 
-/** No more ephemeral nodes than nodes; only where those are many it takes another question. */
+/**
+ * Returns whether `dump` would be large. There cannot be more ephemeral znodes than znodes, so `mntr` is needed only
+ * for a large tree.
+ */
 async function isLong(
   asking: Asking,
   server: ServerAddress,

@@ -1,6 +1,6 @@
 /**
- * Who watches what, by the servers' own lists. Apache's documentation warns of them: with many watches they slow a server
- * down. Must hold: asked only because a person wants it, one server after the other.
+ * Queries the servers for their watches. Apache's documentation warns that this slows down a server with many watches,
+ * so it is done only at the user's request, and on one server at a time.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -15,7 +15,11 @@ export interface WatchList<T> {
   readonly servers: ReadonlySet<string>;
 }
 
-/** The paths that each session watches. @returns null if no server lists them @throws CancelledError */
+/**
+ * Returns the paths that each session watches, or null if no server lists them.
+ *
+ * @throws CancelledError if `signal` aborts.
+ */
 export async function watchesBySession(
   asking: Asking,
   signal?: CancelSignal,
@@ -24,7 +28,12 @@ export async function watchesBySession(
   return lists && { ...lists, found: new Map(lists.found.flatMap((list) => [...list])) };
 }
 
-/** The sessions that watch a path, given with its chroot. @returns null if no server lists them @throws CancelledError */
+/**
+ * Returns the sessions that watch a path, or null if no server lists them.
+ *
+ * @param path The full server-side path, including any chroot.
+ * @throws CancelledError if `signal` aborts.
+ */
 export async function watchersOf(
   asking: Asking,
   path: string,

@@ -1,7 +1,7 @@
 /**
- * The clients of one ensemble as one table, with what was read of them before. In: how its servers are asked, and a session
- * that reads nodes. Must hold: asking costs the same for few clients and for many; what is expensive waits for a person;
- * paths are those that the session sees.
+ * Builds the table of an ensemble's clients, and caches what was read about them. The number of queries does not grow
+ * with the number of clients, expensive ones run only at the user's request, and all paths are relative to the
+ * session's chroot.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -20,24 +20,24 @@ import { findWatchedPaths, reportOf, sessionOf, type Owned, type Seen } from './
 import { settingFor } from './setting.ts';
 import { sayingOf, type Saying } from './who-of.ts';
 
-/** Values read in one round to learn the names of clients. */
+/** The maximum number of values that are read per refresh to find the names of clients. */
 const NAMES_READ_MAX = 50;
 const READS_AT_ONCE_MAX = 8;
-/** Of a session's nodes, and of its watches. */
+/** Limits the list of a session's ephemeral znodes, and the list of its watches. */
 const BELONGINGS_MAX = 1_000;
 
 export type BookClient = Pick<ZooKeeper, 'getData' | 'getChildren' | 'chroot' | 'sessionId' | 'state'>;
 
 export interface BookParts {
-  /** As its servers are now. */
+  /** Returns a query context for the ensemble's current servers. */
   readonly asking: () => Asking;
   readonly client: () => BookClient;
-  /** What is kept of sessions from day to day. */
+  /** The stored history of sessions from recent days. */
   readonly memory: Pick<RememberedSessions, 'see' | 'find'>;
 }
 
 export interface Wish {
-  /** Forgets what was refused and read before. */
+  /** Whether to discard the cached refusals and earlier results. */
   readonly anew?: boolean | undefined;
   readonly everything?: boolean | undefined;
   readonly further?: boolean | undefined;
@@ -45,7 +45,7 @@ export interface Wish {
 
 export class ClientBook {
   readonly #parts: BookParts;
-  /** A session's nodes may change, its name hardly does. */
+  /** The name and host of each session. They are cached because they rarely change, even if the session's znodes do. */
   readonly #sayings = new Map<bigint, Saying>();
   #round: ClientsRound | null = null;
   #read: Owned | null = null;
@@ -55,14 +55,18 @@ export class ClientBook {
     this.#parts = parts;
   }
 
-  /** Asks them all once. @throws CancelledError */
+  /**
+   * Queries all servers once and returns the sessions.
+   *
+   * @throws CancelledError if `signal` aborts.
+   */
   async list(
     { anew, everything, further }: Wish,
     signal?: CancelSignal,
   ): Promise<Omit<SessionsReport, 'connectionId'>> {
     const asking = this.#parts.asking();
     if (anew === true) asking.refused.clear();
-    // With other credentials, their nodes may say who they are.
+    // Retry the unnamed sessions, because newly added credentials may make their znodes readable.
     if (anew === true)
       for (const [session, { name }] of this.#sayings) if (name === null) this.#sayings.delete(session);
     const round = await askClients(asking, everything === true, signal);
@@ -80,12 +84,17 @@ export class ClientBook {
     return { ...report, sessions: await this.#withLast(report.sessions) };
   }
 
-  /** Where a session was seen last that may have ended. */
+  /** Returns where a session was last seen. The session may have ended since. */
   remembered(session: bigint): Promise<LastSeen | null> {
     return this.#parts.memory.find(session, namesOf(this.#parts.asking()));
   }
 
-  /** Lists all watches. @returns null when no server tells @throws CancelledError */
+  /**
+   * Fetches and caches the watches of all sessions.
+   *
+   * @returns The time and the number of watches, or null if no server lists them.
+   * @throws CancelledError if `signal` aborts.
+   */
   async listWatches(signal?: CancelSignal): Promise<{ atMs: number; watches: number } | null> {
     const asking = this.#parts.asking();
     const list = await watchesBySession(asking, signal);
@@ -95,7 +104,7 @@ export class ClientBook {
     return { atMs, watches: [...list.found.values()].reduce((sum, paths) => sum + paths.length, 0) };
   }
 
-  /** What one session has, as it was read last. */
+  /** Returns a session's ephemeral znodes and watched paths, from the cached results. */
   belongings(session: bigint): { nodes: string[]; watched: string[] | null } {
     const { chroot } = this.#parts.client();
     const own = this.#round?.dump?.ephemerals.get(session);
@@ -110,7 +119,11 @@ export class ClientBook {
     };
   }
 
-  /** Whose a node is, and who watches it. @throws KeeperError NoNode, NoAuth; CancelledError */
+  /**
+   * Returns the session that owns a znode and, optionally, the sessions that watch it.
+   *
+   * @throws KeeperError (NoNode, NoAuth) or CancelledError.
+   */
   async people(path: string, watchers: boolean, signal?: CancelSignal): Promise<NodePeople> {
     const client = this.#parts.client();
     const { stat, data } = await client.getData(path, { signal });
@@ -129,7 +142,7 @@ export class ClientBook {
     return {
       path,
       stat,
-      // Without the servers' own list there may be more of them.
+      // Without `dump`, the owner may have more ephemeral znodes than this one, so the count is unknown.
       owner: ownerSession === null ? null : { ...ownerSession, ...(known === null ? { ephemerals: null } : {}) },
       watchers: ids?.found.map(person) ?? null,
       listsAllWatchers: ids?.servers.size === asking.servers.length && round.listsAllMembers,
@@ -159,7 +172,7 @@ export class ClientBook {
     };
   }
 
-  /** By the servers, or else by reading nodes. */
+  /** Finds the owners of ephemeral znodes from `dump`, or by reading znodes if `dump` is unavailable. */
   async #ownedOf(
     round: ClientsRound,
     again: boolean,
@@ -180,7 +193,7 @@ export class ClientBook {
     return this.#read;
   }
 
-  /** What the first node of a client says of it is its name, where its path is none. */
+  /** Reads the value of each session's first ephemeral znode, which names the client if the paths do not. */
   async #learnNames(owned: Owned | null, signal: CancelSignal | undefined): Promise<void> {
     const client = this.#parts.client();
     if (!stands(client)) return;
@@ -191,7 +204,7 @@ export class ClientBook {
       try {
         this.#sayings.set(session, sayingOf((await client.getData(path, { signal })).data));
       } catch (error) {
-        // Gone meanwhile, or not for everybody; a lost connection says itself elsewhere.
+        // The znode may be deleted or unreadable. A lost connection is reported elsewhere.
         if (!(error instanceof ZooError)) throw error;
         if (error instanceof KeeperError) this.#sayings.set(session, { name: null, machine: null });
       }
@@ -202,11 +215,11 @@ export class ClientBook {
 const namesOf = ({ servers }: Asking): string[] => servers.map(formatServer);
 const stands = ({ state }: BookClient): boolean => state === 'connected' || state === 'connectedReadOnly';
 
-/** Servers know nothing of a chroot. */
+/** Converts a client path to the full path that servers report, because they know nothing of a chroot. */
 export const withChroot = (path: string, chroot: string): string =>
   path === '/' && chroot !== '' ? chroot : `${chroot}${path}`;
 
-/** The paths that a session with this chroot sees, as it sees them. */
+/** Keeps the server paths that are inside the chroot, and makes them relative to it. */
 function within(paths: readonly string[], chroot: string): string[] {
   if (chroot === '') return [...paths];
   return paths.flatMap((path) =>
@@ -214,7 +227,11 @@ function within(paths: readonly string[], chroot: string): string[] {
   );
 }
 
-/** All ephemeral znodes within a chroot. Returns null if `dump` is unavailable or would be long. @throws CancelledError */
+/**
+ * Lists all ephemeral znodes inside a chroot. Returns null if `dump` is unavailable or would be large.
+ *
+ * @throws CancelledError if `signal` aborts.
+ */
 export async function listEphemeralPaths(
   asking: Asking,
   chroot: string,
@@ -224,7 +241,7 @@ export async function listEphemeralPaths(
   return dump && within([...dump.ephemerals.values()].flat(), chroot);
 }
 
-/** Who owns which ephemeral nodes, as seen from within a chroot; null where no server tells. */
+/** Returns each session's ephemeral znodes relative to the chroot, or null if there is no `dump`. */
 function ownedByDump({ dump }: ClientsRound, chroot: string): Owned | null {
   if (dump === null) return null;
   return {

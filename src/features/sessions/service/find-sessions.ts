@@ -1,7 +1,6 @@
 /**
- * Tells where the owners of nodes are: the machine of a lock's holder, whether it is connected, when it ends. In: session
- * ids, such as `ephemeralOwner` of stats. Out: a place for each of them. Must hold: servers are asked no more questions for
- * many sessions than for one; what no server tells is null.
+ * Looks up sessions by id, such as the owner of a lock: the client's address, whether it is connected, and when it
+ * expires. The number of queries does not depend on the number of sessions. Anything that no server reports is null.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -13,30 +12,32 @@ import { settingFor } from './setting.ts';
 
 export interface SessionPlace {
   readonly session: bigint;
-  /** Of its client, as in `10.0.5.17:40112`; null without a connection, and where no server tells. */
+  /** The client's address, such as `10.0.5.17:40112`. Null if it is disconnected or no server reports it. */
   readonly address: string | null;
-  /** Where it is connected: host:port as in the connect string. */
+  /** The server that the session is connected to, as host:port from the connect string. */
   readonly server: string | null;
   /** Null if no server lists the session but the lists may be incomplete. */
   readonly connected: boolean | null;
-  /** When it ends if it stays silent, by the wall clock here, ms; null where no server tells. A session that lives moves it on. */
+  /**
+   * The local wall-clock time in milliseconds at which the session expires if it sends nothing more, or null if
+   * unknown. An active session keeps extending it.
+   */
   readonly expiresAtMs: number | null;
 }
 
 export interface SessionPlaces {
   readonly at: ReadonlyMap<bigint, SessionPlace>;
-  /** The line of zoo.cfg that gives the rest; null where nothing is missing. */
+  /** The zoo.cfg line that would make the servers report the missing details, or null if nothing is missing. */
   readonly setting: string | null;
   /** Why `connected` is null for some of these sessions. */
   readonly gap?: ConnectionListGap | null;
 }
 
 /**
- * Finds sessions.
+ * Looks up the client address, server and expiry time of sessions.
  *
- * @param asking `askingOf` an open connection
- * @returns an entry for each id that was asked for
- * @throws CancelledError
+ * @returns An entry for every requested id.
+ * @throws CancelledError if `signal` aborts.
  */
 export async function findSessions(
   asking: Asking,
@@ -55,7 +56,7 @@ export async function findSessions(
 
 export type Connected = ClientConnection & { readonly server: string };
 
-/** The connection of each session that has one. */
+/** Maps each connected session to its connection. */
 export const connectionsBySession = ({ servers }: ClientsRound): ReadonlyMap<bigint, Connected> =>
   new Map(
     servers.flatMap(({ server, clients }) =>

@@ -1,7 +1,6 @@
 /**
- * Finds who owns what by reading nodes, where no server tells. In: a session's client. Out: the ephemeral nodes seen, with
- * what their values say. Must hold: at most so many nodes are read, those nearest to the root first; a wide node is
- * sampled; no watch is left.
+ * Finds the owners of ephemeral znodes by reading the tree, for servers that refuse `dump`. It reads a limited number
+ * of znodes breadth first, samples long child lists, and sets no watches.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -16,9 +15,9 @@ import { sayingOf, type Saying } from './who-of.ts';
 const READS_MAX = 300;
 const FURTHER_READS_MAX = 5_000;
 const AT_ONCE_MAX = 16;
-/** Of the children of one node. */
+/** The maximum number of children that are read under one znode. */
 const SAMPLED_MAX = 100;
-/** Of the nodes below these, none has an owner. */
+/** These top-level znodes are not expected to have ephemeral descendants. */
 const OWNERLESS = ['zookeeper', ...WELL_KNOWN.config];
 
 export type NodeReader = Pick<ZooKeeper, 'getData' | 'getChildren'>;
@@ -26,15 +25,15 @@ export type NodeReader = Pick<ZooKeeper, 'getData' | 'getChildren'>;
 export interface KnownByNodes {
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
   readonly sayings: ReadonlyMap<bigint, Saying>;
-  /** Below the root. */
+  /** The paths of the subtrees that were scanned. */
   readonly looked: readonly string[];
 }
 
 /**
- * Reads.
+ * Scans the well-known paths for ephemeral znodes and their owners.
  *
- * @param further goes below every node, and reads thousands
- * @throws what the client throws, beside the answers of a server
+ * @param deepScan Whether to scan below all top-level znodes, with a budget of thousands of reads.
+ * @throws Any error of the client except KeeperError.
  */
 export async function readOwners(client: NodeReader, further: boolean, signal?: CancelSignal): Promise<KnownByNodes> {
   const ephemerals = new Map<bigint, string[]>();

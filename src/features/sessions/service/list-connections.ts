@@ -18,9 +18,10 @@ export interface ConnectionList {
 export const NO_CONNECTION_LIST: ConnectionList = { toldBy: null, clients: [], gap: 'noList' };
 
 /**
- * Uses `cons`, and the AdminServer if `cons` is unavailable or incomplete.
- * @param report the server's reply to `srvr` just before this call
- * @throws CancelledError
+ * Lists a server's connections with `cons`, or with the AdminServer if `cons` is unavailable or incomplete.
+ *
+ * @param report The server's reply to `srvr` from just before this call.
+ * @throws CancelledError if `signal` aborts.
  */
 export async function listConnections(
   asking: Asking,
@@ -57,8 +58,9 @@ async function listWithCons(
 }
 
 /**
- * `srvr` counts the connections of both ports, including its own (ZooKeeperServer.getNumAliveConnections). Other
- * connections without a session are short-lived, so they must not make up for a client on the other port.
+ * Returns whether `cons` has listed as many connections as `srvr` counts. `srvr` counts both client ports, including
+ * its own connection (ZooKeeperServer.getNumAliveConnections). Other sessionless connections are ignored, so that they
+ * cannot hide a client on the other port.
  */
 function accountsForAllConnections(clients: readonly ClientConnection[], report: SrvrReport | null): boolean {
   const sessions = clients.filter(({ session }) => session !== null).length;

@@ -10,9 +10,12 @@ import { parseId } from '../../../core/model/zxid.ts';
 export interface SessionDump {
   /** All sessions, except local sessions on other servers. Null if the reply lists only those with ephemeral znodes. */
   readonly sessions: ReadonlySet<bigint> | null;
-  /** When each ends unless it is heard of, by the reader's wall clock, ms. Empty where the server does not decide that. */
+  /**
+   * When each session expires if it sends nothing more, in milliseconds by the local wall clock. Empty if this server
+   * does not track expiry.
+   */
   readonly expiresAtMs: ReadonlyMap<bigint, number>;
-  /** As agreed with each, ms; empty where the server tells expiries. */
+  /** The negotiated timeout of each session, in milliseconds. Empty if the server reports expiry times instead. */
   readonly timeoutMs: ReadonlyMap<bigint, number>;
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
 }
@@ -20,12 +23,12 @@ export interface SessionDump {
 const EPHEMERALS_HEADING = /^Sessions with Ephemerals \((\d+)\):/;
 const DEADLINE = /^\d+ expire at \w{3} \w{3} \d+ \d+:(\d{2}):(\d{2}) /;
 const QUARTER_MS = 15 * 60_000;
-/** A deadline may lie this far back: clocks differ, and a session ends a moment after its deadline. */
+/** A deadline may be this far in the past, because clocks differ and a session expires shortly after its deadline. */
 const PAST_MS = 60_000;
 
 /**
- * @param nowMs the wall-clock time of the reply
- * @returns null if the reply has an unknown format or was truncated
+ * @param nowMs The wall-clock time of the reply.
+ * @returns Null if the reply has an unknown format or was truncated.
  */
 export function parseDump(text: string, nowMs: number): SessionDump | null {
   if (!/^(?:SessionTracker dump|Sessions dump \(\d+\)):/.test(text) || !text.endsWith('\n')) return null;
@@ -72,8 +75,8 @@ function parseEphemerals(lines: readonly string[]): Map<bigint, string[]> {
 }
 
 /**
- * The moment that a date of Java's means, whose time zone is a name that several zones have. Zones differ by quarters of an
- * hour, and a session ends within one: minutes and seconds are enough.
+ * Converts the minutes and seconds of a Java date to a timestamp near `nowMs`. The date's time zone name is ambiguous,
+ * but zones differ by multiples of 15 minutes and a session expires within that time, so the hour is not needed.
  */
 function momentOf(minutes: number, seconds: number, nowMs: number): number {
   const within = ((minutes % 15) * 60 + seconds) * 1_000;

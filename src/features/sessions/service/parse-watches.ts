@@ -1,9 +1,12 @@
-/** Reads what `wchc`, `wchp` and `wchs` answer (WatchesReport, WatchesPathReport, WatchesSummary): data watches only, as servers tell no others. */
+/**
+ * Parses the replies to `wchc`, `wchp` and `wchs` (WatchesReport, WatchesPathReport, WatchesSummary). They cover only
+ * data watches, because servers report no others.
+ */
 
 import { ownLines } from '../../../core/base/text.ts';
 import { parseId } from '../../../core/model/zxid.ts';
 
-/** The paths that each session watches (`wchc`). */
+/** Parses the reply to `wchc` into the paths that each session watches. */
 export function parseWatchesBySession(text: string): Map<bigint, string[]> {
   const found = new Map<bigint, string[]>();
   let paths: string[] | null = null;
@@ -18,7 +21,7 @@ export function parseWatchesBySession(text: string): Map<bigint, string[]> {
   return found;
 }
 
-/** The sessions that watch each path (`wchp`). */
+/** Parses the reply to `wchp` into the sessions that watch each path. */
 export function parseWatchesByPath(text: string): Map<string, bigint[]> {
   const found = new Map<string, bigint[]>();
   let sessions: bigint[] | null = null;
@@ -40,7 +43,7 @@ export interface WatchSummary {
   readonly watches: number;
 }
 
-/** @returns null when the answer is none */
+/** Parses the reply to `wchs`. Returns null if it has another format. */
 export function parseWatchSummary(text: string): WatchSummary | null {
   const match = /^(\d+) connections watching (\d+) paths\s+Total watches:(\d+)/.exec(text);
   return match === null ? null : { connections: Number(match[1]), paths: Number(match[2]), watches: Number(match[3]) };

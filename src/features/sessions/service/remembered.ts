@@ -1,7 +1,7 @@
 /**
- * Sessions that were seen, by day, so that one that is gone can still be named. Must hold: each process adds to a log of its
- * own, so that none spoils another's; a week is kept, and so many lines of a day; what cannot be written or read is missed
- * without harm.
+ * Stores the sessions that were seen in the last week, so that a session can still be identified after it has ended.
+ * Each process appends to its own daily log, so that processes cannot corrupt each other's. Read and write failures are
+ * only logged.
  */
 
 import * as v from 'valibot';
@@ -20,12 +20,15 @@ import { ServiceKey } from '../../../app/service/service-registry.ts';
 export const SESSIONS_FOLDER = new ServiceKey<LogFolder>('sessions folder');
 
 export const REMEMBERED_DAYS = 7;
-/** Of one day and process: more are not written down. */
+/** The limit per day and process. Further sessions are not written. */
 const LINES_MAX = 50_000;
-/** A session that stays is written down this often, so that a crash loses little of its time. */
+/**
+ * A session that stays connected is written again at this interval, so that its last-seen time is nearly current after
+ * a crash.
+ */
 const AGAIN_MS = 5 * 60_000;
 const DAY_MS = 86_400_000;
-/** In memory; the oldest are forgotten beyond it. */
+/** The limit for sessions in memory. Beyond it, the oldest are evicted. */
 const KNOWN_MAX = 200_000;
 
 const Line = v.object({
@@ -54,7 +57,7 @@ export class RememberedSessions {
   readonly #parts: RememberedParts;
   readonly #known = new Map<string, LastSeen>();
   readonly #servers = new Set<string>();
-  /** When each was written down last. */
+  /** The last entry that was written to the log for each session. */
   readonly #written = new Map<string, LastSeen>();
   #log: { readonly day: string; readonly log: AppendLog; lines: number } | null = null;
   #loading: Promise<void> | null = null;
@@ -64,12 +67,15 @@ export class RememberedSessions {
     this.#parts = parts;
   }
 
-  /** Notes who is connected now, of these servers. Resolves when it is written; never rejects. */
+  /**
+   * Records the sessions that are currently connected to these servers. It resolves when they are written, and never
+   * rejects.
+   */
   see(sessions: readonly SeenSession[], servers: readonly string[]): Promise<void> {
     const atMs = this.#parts.clock.wallMs();
     const now = new Set(sessions.map(keyOf));
     const due: [string, LastSeen][] = [];
-    // Those who went: until when they were there.
+    // For each session that has disconnected, write the last time that it was seen.
     for (const [key, written] of this.#written) {
       const last = this.#known.get(key);
       if (now.has(key) || last === undefined || !servers.includes(last.server)) continue;
@@ -89,7 +95,7 @@ export class RememberedSessions {
     return this.#writing;
   }
 
-  /** Where a session of one of these servers was seen last. Never rejects. */
+  /** Returns where a session was last seen on one of these servers. It never rejects. */
   async find(session: bigint, servers: readonly string[]): Promise<LastSeen | null> {
     await (this.#loading ??= this.#load());
     return (
@@ -100,7 +106,10 @@ export class RememberedSessions {
     );
   }
 
-  /** The same where the servers are not known: an id has the time at which its server started, so two ensembles hardly share one. */
+  /**
+   * Like `find`, but searches all servers. A session id contains its server's start time, so two ensembles are unlikely
+   * to share one.
+   */
   async findAnywhere(session: bigint): Promise<LastSeen | null> {
     await (this.#loading ??= this.#load());
     return this.find(session, [...this.#servers]);
@@ -166,5 +175,5 @@ export class RememberedSessions {
 
 const keyOf = ({ session, server }: Pick<SeenSession, 'session' | 'server'>): string =>
   `${formatId(session)} ${server}`;
-/** Days since 1970, in five digits until 2243, so that names sort by age. */
+/** Returns the days since 1970 as five digits (enough until 2243), so that file names sort by age. */
 const dayOf = (atMs: number): string => String(Math.floor(atMs / DAY_MS)).padStart(5, '0');

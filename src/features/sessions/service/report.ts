@@ -1,4 +1,4 @@
-/** Puts together what servers and nodes tell of each session. Pure. */
+/** Combines what the servers and the znodes reveal about each session into a report. */
 
 import type { ClientSession, SessionsReport } from '../contract.ts';
 import type { ClientsRound } from './ask-clients.ts';
@@ -12,7 +12,7 @@ const NODES_SHOWN = 5;
 
 export interface Owned {
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
-  /** Null: servers told of all of them. */
+  /** The subtrees that were scanned for ephemeral znodes, or null if the servers listed all of them. */
   readonly looked: readonly string[] | null;
 }
 
@@ -22,7 +22,7 @@ export interface Seen {
   readonly owned: Owned | null;
   readonly watches: (WatchList<ReadonlyMap<bigint, readonly string[]>> & { readonly atMs: number }) | null;
   readonly sayings: ReadonlyMap<bigint, Saying>;
-  /** The session that asks. */
+  /** The id of the app's own session. */
   readonly own: bigint;
   readonly chroot: string;
 }
@@ -55,14 +55,14 @@ export function reportOf(seen: Seen): Omit<SessionsReport, 'connectionId'> {
   };
 }
 
-/** Those who are in trouble, then those who ask the most. */
+/** Sorts disconnected sessions first, then by descending request rate. */
 function inOrder(one: ClientSession, other: ClientSession): number {
   const gone = ({ connected }: ClientSession): number => (connected === false ? 0 : 1);
   const load = ({ perSecond, requests }: ClientSession): number => perSecond ?? requests ?? 0;
   return gone(one) - gone(other) || load(other) - load(one) || (one.session < other.session ? -1 : 1);
 }
 
-/** All that is known of one session, which may be none any more. */
+/** Collects everything that is known about one session, which may already have ended. */
 export function sessionOf(
   session: bigint,
   { round, before: earlier, owned, watches, sayings, own }: Seen,
@@ -103,7 +103,10 @@ export function findWatchedPaths(
   return watches?.found.get(session) ?? (isListed ? [] : null);
 }
 
-/** Of the same connection: another one counts from zero. */
+/**
+ * Returns the requests per second between two polls. Returns null if the client has reconnected, because a new
+ * connection counts from zero.
+ */
 function rateOf(
   before: Connected | undefined,
   now: Connected | undefined,

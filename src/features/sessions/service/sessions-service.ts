@@ -1,4 +1,7 @@
-/** Answers about the clients of open connections. One book for each, which goes with its connection. */
+/**
+ * Provides information about the clients of open connections. Each connection has its own client registry, which is
+ * discarded when it closes.
+ */
 
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';

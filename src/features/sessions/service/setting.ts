@@ -1,4 +1,4 @@
-/** What servers have to allow so that they tell of their clients. */
+/** Suggests the four-letter command whitelist that servers need in order to report their clients. */
 
 import { WHITELIST } from '../../../app/core/cluster/whitelist.ts';
 import type { ClientsRound } from './ask-clients.ts';
@@ -6,9 +6,10 @@ import type { ClientsRound } from './ask-clients.ts';
 const FOR_WATCHES = ['wchc', 'wchp'];
 
 /**
- * The line of zoo.cfg that would make servers tell what they do not. It replaces the one that is there, so it has the words of Health too.
+ * Returns the zoo.cfg line that enables the missing commands, or null if none is missing. It replaces the existing
+ * line, so it also includes the commands that health monitoring needs.
  *
- * @param watches whether lists of watches are missed
+ * @param watches Whether the watch lists were needed but unavailable.
  */
 export function settingFor({ servers }: ClientsRound, watches: boolean): string | null {
   const missed = servers.some(

@@ -1,25 +1,25 @@
-/** Names a session by what it owns: the paths of its nodes, and what their values say. Pure. */
+/** Guesses a name for a session's client from the paths and values of its ephemeral znodes. */
 
 import { decodeUtf8 } from '../../../core/base/text.ts';
 
 export interface Saying {
-  /** A short name. */
+  /** A short name for the client. */
   readonly name: string | null;
-  /** A host or an address. */
+  /** The client's host name or IP address. */
   readonly machine: string | null;
 }
 
-/** A longer value is no name. */
+/** A longer value is not treated as a name. */
 const NAME_LENGTH_MAX = 40;
-/** Nor is one read to its end for the sake of a name. */
+/** A larger value is not even decoded to look for a host. */
 const READ_BYTES_MAX = 16 * 1024;
 
 const IP = String.raw`\d{1,3}(?:\.\d{1,3}){3}`;
 const ADDRESS = new RegExp(`^(${IP})(?::\\d{1,5})?$`);
-/** As Kafka, Curator's services and many others write it. */
+/** Matches the JSON host field that Kafka, Curator's service discovery and many others write. */
 const HOST_FIELD = /"(?:host|address|hostname|ip)"\s*:\s*"([^"\\]{1,253})"/;
 
-/** What a node's value says of its owner. */
+/** Extracts the name or host that a znode's value reveals about its owner. */
 export function sayingOf(data: Uint8Array | null): Saying {
   const text = data === null || data.length > READ_BYTES_MAX ? '' : decodeUtf8(data).trim();
   const address = ADDRESS.exec(text)?.[1];
@@ -44,7 +44,7 @@ const KINDS: readonly (readonly [path: RegExp, name: string])[] = [
   [/\/(?:members?|instances|workers)\/([^/]+)$/, '$1'],
 ];
 
-/** @returns null where nothing names it */
+/** Returns a name derived from the paths, or else the name from the hint. Returns null if there is neither. */
 export function whoOf(paths: readonly string[], saying: Saying | undefined): string | null {
   return guessNameFromPaths(paths) ?? saying?.name ?? null;
 }

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What servers do not tell, with the line of zoo.cfg that makes them. Once dismissed, only the check-up of that connection says it. */
+/**
+ * Explains which information the servers withhold, and shows the zoo.cfg line that enables it. After the user dismisses
+ * the note, only the connection's health checks mention it.
+ */
 import { X } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -52,7 +55,7 @@ async function copy(line: string): Promise<void> {
   font-size: var(--text-sm);
 }
 
-/* One thing, with its line of zoo.cfg. */
+/* Removes the border, so that the note and its zoo.cfg line look like one item. */
 .notes > :first-child:has(+ .setting) {
   border-bottom: 0;
 }

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** All that is known of one client: where it is, what is its own, what it watches. Each node is a link. */
+/**
+ * The side panel for one client session. It shows the address, the ephemeral znodes and the watches. Each path is a
+ * link.
+ */
 import { computed } from 'vue';
 import type { ClientSession } from '../contract.ts';
 import { visible } from '../../../core/model/visible-text.ts';
@@ -15,7 +18,7 @@ import SideDetail from '../../../app/view/components/patterns/SideDetail.vue';
 const { connectionId, session, client } = defineProps<{
   connectionId: string;
   session: bigint;
-  /** Null: nobody knows it any more. */
+  /** The session's details, or null if no server lists the session any more. */
   client: ClientSession | null;
 }>();
 const { t } = useText();
@@ -31,7 +34,7 @@ const title = computed(() => {
     return last.value?.who ?? t(hasEnded.value ? 'sessions.detail.ended' : 'sessions.detail.unlisted');
   return client.who ?? t(client.own ? 'sessions.thisWindow' : 'sessions.unknownWho');
 });
-/** The source of a remembered name is not stored, so that name counts as inferred too. */
+/** A name from an earlier poll is treated as inferred too, because its source is not stored. */
 const isNameInferred = computed(() => (client === null ? last.value?.who != null : client.whoFromPath));
 const rows = computed(() => {
   const all: [label: string, text: string | null | undefined, mono?: boolean][] = [

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What the table lacks, and what gives it: a line for zoo.cfg, or a question that waits for a person. */
+/**
+ * Explains which information the sessions table lacks and how to get it: with a zoo.cfg setting, or with an expensive
+ * query that the user must request.
+ */
 import type { SessionsReport } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useSessionsStore } from './store.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Who is connected to the ensemble, from where, and what is theirs. It asks while somebody looks. */
+/**
+ * The Sessions view. It lists the connected clients with their addresses and ephemeral znodes, and polls while it is
+ * visible.
+ */
 import { computed, ref } from 'vue';
 import { visible } from '../../../core/model/visible-text.ts';
 import { formatId } from '../../../core/model/zxid.ts';

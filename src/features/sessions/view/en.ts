@@ -1,4 +1,4 @@
-/** The clients of an ensemble. */
+/** Messages for the Sessions view, which lists the clients of an ensemble. */
 
 export const sessions = {
   asking: 'Asking the servers',

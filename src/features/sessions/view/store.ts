@@ -1,4 +1,7 @@
-/** The clients of each connection's ensemble: asked for while somebody looks at them, and kept as they were. */
+/**
+ * Holds the client sessions of each connection's ensemble. They are polled while the Sessions view is visible, and the
+ * last result is retained.
+ */
 
 import { defineStore } from 'pinia';
 import type { Params, Result } from '../../../app/contract/contract.ts';
@@ -15,12 +18,12 @@ export type { ClientSession, SessionsReport } from '../contract.ts';
 export interface SessionsFacts {
   readonly report: SessionsReport | null;
   readonly failure: Failure | null;
-  /** What a person waits for. */
+  /** The request that the user started and is waiting for, or null. */
   readonly busy: 'list' | 'watches' | null;
   readonly selected: bigint | null;
-  /** All that the selected one has. */
+  /** The ephemeral znodes and the watches of the selected session. */
   readonly belongings: Result<'sessions.belongings'> | null;
-  /** Where the selected one was seen, if it has ended. */
+  /** Where the selected session was last seen, if it is no longer listed. */
   readonly last: Result<'sessions.remembered'>;
 }
 
@@ -36,7 +39,7 @@ const NOTHING: SessionsFacts = {
 };
 const AGAIN_MS = 10_000;
 
-/** What one session has, or where it was if nobody knows it any more. */
+/** Fetches a session's znodes and watches, or its last known location if the report no longer lists it. */
 async function readOne(
   connectionId: string,
   session: bigint,
@@ -77,7 +80,10 @@ export const useSessionsStore = defineStore('sessions', () => {
     if (connections.byId.has(connectionId)) state.put(connectionId, part);
   };
 
-  /** One round at a time; what a person asks for goes on to be shown as theirs. */
+  /**
+   * Reloads the sessions. A poll is skipped while another request is in flight. A manual refresh always runs, and shows
+   * a busy indicator.
+   */
   async function refresh(connectionId: string, wish: Wish = {}): Promise<void> {
     const byHand = Object.keys(wish).length > 0;
     if (asking.has(connectionId) && !byHand) return;
@@ -106,13 +112,13 @@ export const useSessionsStore = defineStore('sessions', () => {
     await readBelongings(connectionId).catch((thrown: unknown) => put(connectionId, { failure: failureOf(thrown) }));
   }
 
-  /** Opens the view with one of them selected, as the owner of a node. */
+  /** Opens the Sessions view with one session selected, for example the owner of an ephemeral znode. */
   const show = (connectionId: string, session: bigint): void => {
     void select(connectionId, session);
     workbench.openView(connectionId, 'sessions');
   };
 
-  /** Lists all watches, which servers may feel. */
+  /** Lists all watches. This can put noticeable load on the servers. */
   async function listWatches(connectionId: string): Promise<void> {
     put(connectionId, { busy: 'watches' });
     await backend()

@@ -1,4 +1,4 @@
-/** The columns of the table of clients: those that say something. What servers keep to themselves has none. */
+/** Builds the columns of the sessions table. Columns for information that the servers do not report are omitted. */
 
 import { computed, type ComputedRef } from 'vue';
 import type { ClientSession, SessionsReport } from '../contract.ts';
@@ -39,7 +39,7 @@ const createEphemeralsColumn = (): SessionColumn => ({
   compare: most((row) => row.ephemerals),
 });
 
-/** The columns for an ensemble in which at least one server lists its clients. */
+/** Creates the columns for an ensemble in which at least one server lists its clients. */
 function createFullColumns(all: SessionsReport): SessionColumn[] {
   const { t } = useText();
   const rates = all.sessions.some(({ perSecond }) => perSecond !== null);
@@ -92,7 +92,10 @@ function createFullColumns(all: SessionsReport): SessionColumn[] {
   ];
 }
 
-/** The columns for an ensemble in which no server lists its clients, so sessions are known only by their znodes. */
+/**
+ * Creates the columns for an ensemble in which no server lists its clients, so sessions are known only from their
+ * ephemeral znodes.
+ */
 function createLimitedColumns(all: SessionsReport): SessionColumn[] {
   const { t } = useText();
   const columns: SessionColumn[] = [

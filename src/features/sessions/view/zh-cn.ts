@@ -1,4 +1,4 @@
-/** The clients of an ensemble. */
+/** Messages for the Sessions view, which lists the clients of an ensemble. */
 
 import type { Same } from '../../../app/view/i18n/same.ts';
 import type { sessions as en } from './en.ts';

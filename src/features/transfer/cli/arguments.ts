@@ -6,25 +6,38 @@ import { readPath, readSource } from '../../../app/cli/arguments.ts';
 import { namesFiles } from '../../../app/cli/server-files/words.ts';
 import type { FileText, LiveText, SideText } from './typed-command.ts';
 
-/** A subtree of an ensemble, which may be that of a saved connection. @throws InvalidArgumentError */
+/**
+ * Parses the source and path that identify a subtree of an ensemble. The source may be a saved connection.
+ *
+ * @throws InvalidArgumentError if either is invalid.
+ */
 export function readLive(connect: string, path: string): LiveText {
   return { kind: 'live', connect: readSource(connect), path: readPath(path) };
 }
 
-/** A part of a file, relative or with a slash before it. @returns relative @throws InvalidArgumentError */
+/**
+ * Parses the path of a subtree inside an export file. The leading slash is optional.
+ *
+ * @returns The path without a leading slash.
+ * @throws InvalidArgumentError if the path is invalid.
+ */
 export function readPart(text: string): string {
   const path = readPath(text.startsWith('/') ? text : `/${text}`);
   return path.slice(1);
 }
 
-/** @throws InvalidArgumentError */
+/** @throws InvalidArgumentError if the text is not an integer from 1024 to 2^31 - 1. */
 export function readPolicy(text: string): Policy {
   const policy = POLICIES.find((each) => each === text);
   if (policy === undefined) throw new InvalidArgumentError(`It must be one of ${POLICIES.join(', ')}.`);
   return policy;
 }
 
-/** A file as a side. @param edited whether it was changed on purpose */
+/**
+ * Describes an export file as one side of a command.
+ *
+ * @param edited Whether the user has deliberately edited the file.
+ */
 export const fileText = (file: string, part: string, edited: boolean): FileText => ({
   kind: 'file',
   file,
@@ -33,10 +46,10 @@ export const fileText = (file: string, part: string, edited: boolean): FileText 
 });
 
 /**
- * The two sides of `diff`: a file is one word, a subtree two (connect string and path). A connect string never begins
- * with a slash, so that three words are told apart by the second.
+ * Parses the two sides of `diff`. A file takes one argument, and a subtree takes two (connect string and path). With
+ * three arguments, the second decides which side is the file, because a connect string never starts with a slash.
  *
- * @throws InvalidArgumentError
+ * @throws InvalidArgumentError if the arguments do not form two valid sides.
  */
 export function readSides(words: readonly string[], part: string, edited = false): readonly [SideText, SideText] {
   const [first = '', second = '', third = '', fourth = ''] = words;

@@ -1,37 +1,43 @@
-/** Progress for people: one line that is written over on a terminal, a line now and then elsewhere. */
+/**
+ * Displays the progress of a job. On a terminal, one line is updated in place. Otherwise, a new line is printed
+ * periodically.
+ */
 
 import { harmless, oneLine } from '../../../core/model/visible-text.ts';
 import type { JobProgress } from '../../../core/transfer/api.ts';
 import { bytesText, countText, nodesText, timeText } from '../../../app/cli/text-format.ts';
 
-/** Between two lines where they stay. */
+/** The interval between progress lines when the output is not a terminal. */
 const SPARSE_MS = 10_000;
 
-/** A connection is always waited for at first; one that was refused is no matter of patience. */
+/**
+ * Every job starts by waiting for a connection, so waiting is not reported for this long. The delay is shorter if an
+ * attempt has already failed.
+ */
 const BEGINS_MS = 2_000;
 const REFUSED_MS = 1_000;
-/** A server that is only busy answers something before. */
+/** How long a server may send no reply before that is reported. A server that is only busy replies sooner. */
 const SILENCE_TOLD_MS = 5_000;
 
 export interface ProgressLine {
   /**
-   * @param trouble why an ensemble that is waited for is not reached, where that is known
-   * @param silentMs for how long nothing has come
+   * @param failure Why the ensemble is unreachable, or null if no reason is known.
+   * @param silentMs The time since the last reply.
    */
   show(progress: JobProgress, trouble: string | null, silentMs?: number): void;
-  /** Takes the line away, so that something else can be printed. */
+  /** Erases the progress line so that other output can be printed. */
   clear(): void;
 }
 
 export interface ProgressLineOptions {
-  /** A terminal that can be written over, and its columns; null for none. */
+  /** The width of the terminal, or null if the output is not a terminal. */
   readonly columns: number | null;
-  /** As it is: the line steers the terminal. */
+  /** Writes text without escaping it, because the progress line contains terminal control sequences. */
   readonly write: (text: string) => void;
   readonly nowMs: () => number;
 }
 
-/** Shows progress on standard error. */
+/** Creates the progress display that commands write to standard error. */
 export function progressLine({ columns, write, nowMs }: ProgressLineOptions): ProgressLine {
   let shownAtMs = nowMs();
   let shown = '';
@@ -49,7 +55,7 @@ export function progressLine({ columns, write, nowMs }: ProgressLineOptions): Pr
         write(`\r${shown}\u001b[K`);
         return;
       }
-      // The wait is over and there is nothing to tell yet, or the report follows.
+      // The wait has ended, but there is either no progress to report yet or the final report is about to be printed.
       if (state === 'waiting' && !waits && (progress.nodes === 0 || progress.phase === 'finished')) {
         state = progress.state;
         shownAtMs = nowMs();
@@ -81,7 +87,10 @@ const PHASES: Readonly<Record<JobProgress['phase'], string>> = {
   finished: '',
 };
 
-/** One line, without its end. What is wrong comes first, since a terminal may be narrow; nothing moves meanwhile. */
+/**
+ * Formats the progress as one line without a line ending. A connection failure is placed first because a narrow
+ * terminal cuts off the end. Rates are omitted in that case, since the job is stalled.
+ */
 function progressText(progress: JobProgress, trouble: string | null, silentMs = 0): string {
   const { state, phase, nodes, nodesTotal, bytes, nodesPerSecond, remainingMs, counts } = progress;
   const share =

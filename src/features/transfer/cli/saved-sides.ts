@@ -1,4 +1,7 @@
-/** Where a saved connection stands for a connect string: the words of a command as they are without one. */
+/**
+ * Normalizes the arguments of a command in which `--connection` replaces a connect string, so that they can be parsed
+ * like those of any other command.
+ */
 
 import { statSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
@@ -8,10 +11,12 @@ import type { TransferSettings } from './typed-command.ts';
 type Sides = Pick<TransferSettings, 'accessFrom' | 'accessTo'>;
 
 /**
- * Puts `SAVED` where a connect string was left out: a path begins with a slash, and a connect string never does.
+ * Inserts the saved-connection placeholder wherever a connect string was omitted. The omission can be detected because
+ * a path starts with a slash and a connect string never does.
  *
- * @param usage of the command, with its words
- * @throws InvalidArgumentError for too few words or too many, and for a connect string beside the connection
+ * @param usage The command's name followed by the names of its arguments.
+ * @throws InvalidArgumentError if there are too few or too many arguments, or if a side has both a connect string and a
+ *   saved connection.
  */
 export function missingWords(
   usage: string,
@@ -40,12 +45,12 @@ export function missingWords(
   return words;
 }
 
-/** Each side is a file, a path of a saved connection, or a connect string and a path. */
+/** Handles `diff`, where each side is a file, a path in a saved connection, or a connect string followed by a path. */
 function diffWords(words: string[], saved: readonly boolean[]): readonly string[] {
   const [from = false, to = false] = saved;
   const isPath = (at: number): boolean => isSlashed(words[at]) && !isExport(words[at] ?? '');
   if (from && isPath(0)) words.splice(0, 0, SAVED);
-  // Behind a connect string there is always a path.
+  // A connect string is always followed by a path.
   const second = isSlashed(words[1]) && words.length > 2 ? 2 : 1;
   if (to && isPath(second) && words.length === second + 1) words.splice(second, 0, SAVED);
   const isLive = [
@@ -58,7 +63,7 @@ function diffWords(words: string[], saved: readonly boolean[]): readonly string[
 
 const isSlashed = (word: string | undefined): boolean => word?.startsWith('/') === true;
 
-/** Whether a word that may be a node's path names an export on this machine. */
+/** Whether an argument that looks like a znode path is really a local export file. */
 function isExport(word: string): boolean {
   if (!/\.(?:jsonl?|gz|zst)$/.test(word)) return false;
   try {
@@ -69,10 +74,11 @@ function isExport(word: string): boolean {
 }
 
 /**
- * The logins of a connection are for its own servers, not for others that were typed.
+ * Rejects a connect string that is given together with a saved connection. The connection's credentials must only be
+ * sent to its own servers.
  *
- * @param connects the connect string of each side; undefined for a file
- * @throws InvalidArgumentError
+ * @param connects The connect string of each side, or undefined for a file.
+ * @throws InvalidArgumentError if a side has both.
  */
 function refuseBoth(connects: readonly (string | undefined)[], saved: readonly boolean[], two: boolean): void {
   const typed = connects.find(

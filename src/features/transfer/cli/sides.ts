@@ -1,6 +1,6 @@
 /**
- * The ensembles of a command, with how each is reached. In: the command as it was typed. Out: the command with the
- * connect strings of saved connections, and what its job opens. Must hold: passwords are asked for before anything is begun.
+ * Prepares the source and target ensembles of a transfer command. It substitutes the connect strings of saved
+ * connections and creates the session factories for the job. All passwords are prompted for before any work starts.
  */
 
 import { join } from 'node:path';
@@ -31,28 +31,31 @@ import { SAVED } from '../../../app/cli/arguments.ts';
 
 export interface Sides {
   readonly command: TransferCommand;
-  /** What a job opens for a side of the command. */
+  /** Creates the session factory for one side of the command. */
   source(side: LiveText, which: SideName): Promise<EndpointSource>;
-  /** Why an ensemble of the command is not reached just now, and which of two; null where no way gave a reason. */
+  /**
+   * Returns why an ensemble is currently unreachable, and which one if there are two. Returns null if no reason is
+   * known.
+   */
   trouble(): string | null;
-  /** The first chroot of the command's ensembles that does not exist; null where there is none. */
+  /** Returns the first chroot of the command's ensembles that does not exist, or null if none is missing. */
   missingChroot(): Promise<string | null>;
-  /** Takes back what a person is being asked on the way: the command is to end. */
+  /** Cancels any open SSH prompt so that the command can exit. */
   stopAsking(): void;
-  /** Ends tunnels. */
+  /** Closes the routes and their tunnels. */
   close(): void;
 }
 
 export interface SidesOptions {
   readonly command: TransferCommand;
-  /** The app's directory. */
+  /** The app's data directory. */
   readonly dataDirectory: string;
   readonly env: Environment;
   readonly terminal: Terminal;
   readonly logger: Logger;
 }
 
-/** @throws UsageError for what cannot be opened as it was said */
+/** @throws UsageError if the access options or the saved connections cannot be used. */
 export async function openSides(options: SidesOptions): Promise<Sides> {
   const {
     command: { task, settings },
@@ -127,7 +130,7 @@ async function warnIfProduction(
   (await checkProduction(options.dataDirectory, target, (text) => options.terminal.say(text))).warn();
 }
 
-/** @param over takes every question back, besides the one's own end */
+/** @param promptAbort Cancels every prompt, in addition to each prompt's own signal. */
 function asked(ask: AskPerson | undefined, over: AbortSignal): Pick<WaySettings, 'ask'> {
   if (ask === undefined) return {};
   return {
@@ -139,7 +142,10 @@ function asked(ask: AskPerson | undefined, over: AbortSignal): Pick<WaySettings,
   };
 }
 
-/** The option counts, where it was given; else what the connection was saved with. */
+/**
+ * Returns the request size limit from the option if it differs from the default, or else the limit of the saved
+ * connection.
+ */
 const requestBytesMaxOf = ({ requestBytesMax }: TransferSettings, side: SideAccess | null): number =>
   requestBytesMax === JUTE_MAX_BUFFER_DEFAULT ? (side?.profile?.juteMaxBuffer ?? requestBytesMax) : requestBytesMax;
 
@@ -158,7 +164,9 @@ function accessOpener({ command: { settings }, dataDirectory, env, terminal, log
   };
 }
 
-/** The live side that is read, and the one that is written (of diff: the second). */
+/**
+ * Returns the live side that is read and the live side that is written. For `diff`, returns its first and second side.
+ */
 function liveSides(task: TransferTask): readonly [LiveText | null, LiveText | null] {
   const live = (side: SideText): LiveText | null => (side.kind === 'live' ? side : null);
   if (task.verb === 'export') return [task.from, null];

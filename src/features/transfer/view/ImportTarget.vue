@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Where the nodes of a file go: the whole path of the node at its top, and the places that suggest themselves. */
+/**
+ * The fields for the target of an import: the connection, the full path for the file's root znode, and buttons with
+ * suggested paths.
+ */
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Button from '../../../app/view/components/base/Button.vue';
@@ -7,7 +10,7 @@ import LiveSideFields from './LiveSideFields.vue';
 import type { ImportPlaces } from './transfer-form.ts';
 
 const { places } = defineProps<{
-  /** Null while no file is known. */
+  /** The suggested target paths, or null until a file has been read. */
   places: ImportPlaces | null;
 }>();
 const connectionId = defineModel<string>('connectionId', { required: true });

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A place in an ensemble: an open connection and a path in it. */
+/** The fields that select an open connection and a znode path on it. */
 import { computed } from 'vue';
 import { usePathProblem } from '../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -9,7 +9,7 @@ import Select from '../../../app/view/components/base/Select.vue';
 import PathField from '../../../app/view/components/workbench/PathField.vue';
 
 const { writing = false } = defineProps<{
-  /** Only connections that may be written to. */
+  /** Whether only writable connections can be selected. */
   writing?: boolean | undefined;
 }>();
 const connectionId = defineModel<string>('connectionId', { required: true });

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** For a job that ended at nodes that differ: the same work under another rule, with its own preview first. */
+/**
+ * For a job that aborted on conflicting znodes, offers to run it again with another conflict policy. The new job is
+ * previewed first.
+ */
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
@@ -13,7 +16,10 @@ const { t } = useText();
 const connections = useConnectionsStore();
 const dialogs = useDialogsStore();
 
-/** Null where there is no rule to choose, or a connection of the job is not open any more. */
+/**
+ * The job to repeat. It is null if this kind of job has no conflict policy, or if one of its connections has been
+ * closed.
+ */
 const work = computed(() => {
   const { work: asked } = job;
   if (asked.kind !== 'write' && asked.kind !== 'move') return null;
@@ -37,7 +43,9 @@ function again(policy: 'skip' | 'overwrite'): void {
 
 <template>
   <template v-if="work !== null">
-    <!-- A move takes nothing away that did not arrive: leaving nodes would end it again. -->
+    <!--
+      A move cannot skip conflicts. It deletes only what it has copied, so skipped znodes would make it fail again.
+    -->
     <Button v-if="work.kind === 'write'" size="small" @click="again('skip')">{{ t('jobs.job.leaveOthers') }}</Button>
     <Button size="small" @click="again('overwrite')">{{ t('jobs.job.overwriteOthers') }}</Button>
   </template>

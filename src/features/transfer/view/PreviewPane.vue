@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What a job would do, before anything is written: counts, the nodes, and both sides of the one that is chosen. */
+/**
+ * Previews a job before anything is written. It shows the counts, the affected znodes, and the diff of the selected
+ * znode.
+ */
 import { computed, ref, watch } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { isRunning, type TransferAction, type TransferJob } from '../../../app/view/stores/jobs.ts';
@@ -31,10 +34,10 @@ const meanwhile = computed(() =>
 const left = computed(() => job.counts.leave + job.counts.fail);
 const hasUndoWarning = computed(() => job.warnings?.some(({ kind }) => kind !== 'widensAccess') === true);
 const stops = computed(() => endsAtOthers(job));
-/** The file's lines are sound, and its checksum is not of them. */
+/** Whether the export file is well-formed but its checksum does not match, which means that it was edited. */
 const edited = computed(() => job.work.kind === 'write' && job.failure?.reason?.key === 'reason.editedExport');
 
-// The node at which it would end comes first: both sides of it are what there is to decide on.
+// If the job would abort, show the conflicting znodes first, because the user needs their diffs to decide what to do.
 watch(
   stops,
   (is) => {
@@ -114,7 +117,7 @@ watch(
   border: 1px solid var(--line);
 }
 
-/* A short list takes only its rows and their head. */
+/* A short list is only as tall as its rows and its header. */
 .panes.split {
   --list: calc((var(--rows) + 1) * var(--row) + 2px);
 

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
- * Export, import, copy, move, compare: first the questions, then, for what writes, what it would do, and only
- * then the job itself. Must hold: nothing is written that was not previewed; on production the name has to be typed.
+ * The dialog for export, import, copy, move and compare. It shows a form, then a preview if the job writes, and only
+ * then starts the job. Nothing is written without a preview. On a production connection, the user must type the name of
+ * the target znode.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import { isTyped, visible } from '../../../core/model/visible-text.ts';
@@ -38,11 +39,11 @@ const {
   kind: TransferKind;
   connectionId: string;
   path: string;
-  /** Of an export or a copy: these below the path, relative. */
+  /** Limits an export or a copy to these znodes. The paths are relative to `path`. */
   only?: readonly string[] | undefined;
-  /** `only` holds search results: their descendants are excluded unless the user opts in. */
+  /** Whether `only` holds search results. Their descendants are excluded unless the user opts in. */
   exact?: boolean | undefined;
-  /** A work that is whole: its preview is made at once. */
+  /** A complete job specification. If it is given, the form is skipped and the preview starts immediately. */
   ready?: WritingWork | null | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
@@ -57,7 +58,7 @@ watch(
   () => form.value.otherId,
   (now, before) => {
     const suggested = other.pathAt;
-    // What was typed stays.
+    // Update the suggested path only if the user has not edited it.
     if (form.value.otherPath === suggested(before)) form.value.otherPath = suggested(now);
   },
 );
@@ -69,7 +70,7 @@ const refused = ref<boolean>(false);
 const withDescendants = ref<boolean>(!exact);
 const choices = computed(() => (only === undefined ? null : selectionChoices(only, withDescendants.value)));
 
-/** Chosen nodes of a comparison. */
+/** Whether the job applies only selected znodes, such as those selected in a comparison. */
 const isPart = ready?.kind === 'write' && ready.only !== null;
 const putsBack = ready !== null && isPutBack(ready);
 const reads = computed(() => kind === 'export' || kind === 'compare');
@@ -100,7 +101,10 @@ const mayWrite = computed(
     (!production.value || isTyped(typed.value, targetName.value)) &&
     target.value?.readOnly === false,
 );
-/** What the button says that it does: a work that came whole is a part of a comparison, or a deletion. */
+/**
+ * The action named on the submit button. A job that skipped the form can be a deletion, a restore or part of a
+ * comparison.
+ */
 const does = computed(() => {
   if (kind === 'import' || kind === 'move' || kind === 'delete') return kind;
   if (putsBack) return 'putBack';
@@ -114,7 +118,7 @@ const titleKey = computed(() =>
       }),
 );
 
-/** Starts what only reads, or makes the preview of what writes. */
+/** Starts a read-only job directly, or starts the preview of a job that writes. */
 function begin(): Promise<void> {
   return attempt(async () => {
     const wanted = asked.value;
@@ -135,7 +139,7 @@ async function makePreview(): Promise<void> {
   if (work.value !== null) previewId.value = (await transfers.read(work.value, true)).jobId;
 }
 
-/** Somebody changed the file on purpose, and says so. */
+/** Repeats the preview after the user has confirmed that the export file was edited on purpose. */
 function takeEdited(): Promise<void> {
   const asked = work.value;
   if (asked?.kind === 'write' && asked.from.kind === 'file')

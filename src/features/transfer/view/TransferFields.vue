@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The questions of one kind of transfer. */
+/** The form fields for one kind of transfer. */
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { ExportFileInfo } from '../../../app/contract/jobs.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
@@ -38,13 +38,13 @@ const {
   many = false,
 } = defineProps<{
   kind: TransferKind;
-  /** The node that was chosen. */
+  /** The path of the selected znode. */
   path: string;
-  /** Several nodes below it go, and keep their names. */
+  /** Whether several znodes below `path` are transferred, each under its own name. */
   many?: boolean | undefined;
 }>();
 const form = defineModel<TransferForm>({ required: true });
-/** Says whether the file that is named was refused. */
+/** The `refused` event reports whether the specified file was rejected. */
 const emit = defineEmits<{ refused: [is: boolean] }>();
 const { t } = useText();
 const { bytes, dateTime } = useFormat();
@@ -67,7 +67,7 @@ watch(
   },
 );
 
-// The name decides, as on the command line.
+// The file extension determines the compression, as on the command line.
 watch(
   () => (kind === 'export' ? form.value.file : ''),
   (file) => {
@@ -94,7 +94,7 @@ const places = computed(() =>
     ? importPlaces(info.value, path, connections.byId.get(form.value.otherId)?.chroot ?? '')
     : null,
 );
-/** Back to where it was, unless a person has said otherwise. */
+/** The import target defaults to the original path of the export, unless the user has changed it. */
 watch(
   () => places.value?.original ?? path,
   (now, before) => {
@@ -103,7 +103,10 @@ watch(
 );
 
 const workbench = useWorkbenchStore();
-/** Who names a folder mostly means the node's own name below it. */
+/**
+ * A user who enters a parent path usually wants the znode to go below it under its current name, so that path is
+ * suggested.
+ */
 const proposed = computed(() => {
   if (many || (kind !== 'copy' && kind !== 'move')) return [];
   const { otherId, otherPath } = form.value;

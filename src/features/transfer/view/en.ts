@@ -9,7 +9,7 @@ export const transfer = {
     compare: 'Compare {name}',
     delete: 'Delete {name} and all below',
   },
-  /** In place of a name in a title. */
+  /** Replaces the znode name in a dialog title when several znodes are selected. */
   chosenNodes: '{n} selected node | {n} selected nodes',
   form: {
     format: 'Format',

@@ -1,4 +1,4 @@
-/** What the transfer dialog asks, and the work that comes of it. */
+/** Defines the form of the transfer dialog, and converts it to a job specification. */
 
 import type { ExportFileInfo } from '../../../app/contract/jobs.ts';
 import { isWithin, joinPath, nodeName, pathProblem } from '../../../core/model/zpath.ts';
@@ -6,7 +6,7 @@ import type { TransferSide, TransferWork } from '../../../app/view/stores/jobs.t
 import type { TransferChoice } from '../../../app/view/base/selection-choices.ts';
 
 export const TRANSFER_KINDS = ['export', 'import', 'copy', 'move', 'compare'] as const;
-/** `delete` has no questions: it comes as a work that is whole. */
+/** `delete` has no form. The dialog receives it as a complete job specification. */
 export type TransferKind = (typeof TRANSFER_KINDS)[number] | 'delete';
 export const POLICIES = ['skip', 'unchanged', 'overwrite', 'stop'] as const;
 export const COMPRESSIONS = ['gzip', 'zstd', 'none'] as const;
@@ -14,9 +14,11 @@ export const EXPORT_FORMATS = ['zooscope', 'zkui'] as const;
 
 export interface TransferForm {
   file: string;
-  /** The other end of a copy, a move or a comparison; the target of an import. */
+  /** The ID of the second connection: the target of an import, copy or move, or the other side of a comparison. */
   otherId: string;
-  /** As it is meant, not as it was typed: a blank at its end belongs to the name. */
+  /**
+   * The parsed path on the second connection. It is not trimmed, because trailing whitespace is part of the znode name.
+   */
   otherPath: string;
   against: 'live' | 'file';
   format: (typeof EXPORT_FORMATS)[number];
@@ -29,18 +31,19 @@ export interface TransferForm {
   rate: string;
 }
 
-/** What is known of the other end before anybody says where it is. */
+/** The information from which the default target path is derived. */
 export interface OtherEnd {
   readonly isSameEnsemble: boolean;
-  /** The node below which something was last put there. */
+  /** The parent path of the last transfer to the target connection, or null if there was none. */
   readonly lastFolder: string | null;
-  /** Several nodes go below the path, and keep their names. */
+  /** Whether several znodes go below the target path, each under its own name. */
   readonly many: boolean;
 }
 
 /**
- * Where the other end is taken to be: under the same path in another ensemble. In the same one, below the node where
- * something was last put; else a copy stands beside its source, and a move begins with the path that it is to change.
+ * Returns the default target path. In another ensemble, it is the source path. In the same ensemble, it is below the
+ * parent that was used last. Without such a parent, a copy gets a `-copy` suffix, and a move starts with the source
+ * path for the user to edit.
  */
 export function otherPath(kind: TransferKind, path: string, { isSameEnsemble, lastFolder, many }: OtherEnd): string {
   if (!isSameEnsemble || (kind !== 'copy' && kind !== 'move')) return path;
@@ -50,8 +53,8 @@ export function otherPath(kind: TransferKind, path: string, { isSameEnsemble, la
 }
 
 /**
- * Other places that suggest themselves for a copy or a move: below the node that was typed, under its own name, and
- * where something was last put.
+ * Suggests other target paths for a copy or a move: the znode's current name below the entered path, and below the
+ * parent that was used last.
  */
 export function otherPlaces(path: string, typed: string, lastFolder: string | null): readonly string[] {
   const name = nodeName(path);
@@ -63,28 +66,30 @@ export function otherPlaces(path: string, typed: string, lastFolder: string | nu
   return [...new Set(places)].filter((place) => place !== typed && place !== path && !isWithin(place, path));
 }
 
-/** Where the top node of a file can go: back to where it was, or below the node that was chosen. */
+/**
+ * The suggested targets for the root znode of an imported file: its original path, or a path below the selected znode.
+ */
 export interface ImportPlaces {
   readonly original: string;
   readonly below: string;
 }
 
 /**
- * The places for what a file holds.
+ * Returns the suggested target paths for an export file.
  *
- * @param here the node that was chosen
- * @param chroot of the connection that is written to
+ * @param here The path of the selected znode.
+ * @param chroot The chroot of the target connection.
  */
 export function importPlaces(
   { format, source, root }: Pick<ExportFileInfo, 'format' | 'source' | 'root'>,
   here: string,
   chroot: string,
 ): ImportPlaces {
-  // ZooNavigator takes what it exports out of its place, and puts it below the node that is chosen.
+  // A ZooNavigator export does not record its original location, and ZooNavigator imports it below the selected znode.
   if (format === 'zoonavigator') return { original: here, below: here };
-  // The paths of the others are whole.
+  // The other third-party formats contain absolute paths.
   if (source === null || root === null) return { original: '/', below: here };
-  // The app writes down a connection's name, the command line a connect string, which may have a chroot.
+  // The app records the connection name as the source. The CLI records the connect string, which may include a chroot.
   const [, sourceChroot = ''] = /^[^/\s]+:\d+(\/.*)$/.exec(source) ?? [];
   const whole = `${sourceChroot}${root === '/' ? '' : root}` || '/';
   const isSeen = chroot !== '' && (whole === chroot || whole.startsWith(`${chroot}/`));
@@ -93,7 +98,11 @@ export function importPlaces(
   return { original, below: name === '' ? here : joinPath(here, name) };
 }
 
-/** What the dialog begins with. @param other the other end */
+/**
+ * Creates the form with its default values.
+ *
+ * @param other The initial second connection and path.
+ */
 export function newForm(other: Pick<TransferForm, 'otherId' | 'otherPath'>): TransferForm {
   return {
     file: '',
@@ -112,27 +121,31 @@ export function newForm(other: Pick<TransferForm, 'otherId' | 'otherPath'>): Tra
 
 const ENDINGS = { none: '', gzip: '.gz', zstd: '.zst' } as const;
 
-/** How a file of this name is packed; null where the name does not tell. */
+/** Returns the compression that a file extension implies, or null for an unknown extension. */
 export function compressionOf(file: string): TransferForm['compression'] | null {
   const [, packed] = /(\.gz|\.zst)$/i.exec(file.trim()) ?? [];
   if (packed !== undefined) return packed.toLowerCase() === '.gz' ? 'gzip' : 'zstd';
   return /\.(jsonl?|txt)$/i.test(file.trim()) ? 'none' : null;
 }
 
-/** The name with the ending of its compression; a name of another kind stays as it was typed. */
+/** Changes the extension of a `.jsonl` file name to match the compression. Other names are returned unchanged. */
 export function withEnding(file: string, compression: TransferForm['compression']): string {
   return file.replace(/(\.jsonl)(\.gz|\.zst)?$/i, (_all, name: string) => `${name}${ENDINGS[compression]}`);
 }
 
-/** The name for another format; one that a person made up stays. People edit in the one of zkui, and so it is not packed. */
+/**
+ * Changes a default file extension to match the format, and leaves custom extensions unchanged. A zkui file is not
+ * compressed, because users edit it.
+ */
 export function withFormat(file: string, format: TransferForm['format']): string {
   return format === 'zkui' ? file.replace(/\.jsonl(\.gz|\.zst)?$/i, '.txt') : file.replace(/\.txt$/i, '.jsonl.gz');
 }
 
 /**
- * The work of a form; null while something is missing or wrong, or both ends are one.
+ * Converts the form to a job specification. Returns null if a field is missing or invalid, or if the source and the
+ * target are the same.
  *
- * @param choices the selected znodes of an export or a copy; null for all
+ * @param choices The selected znodes of an export or a copy, or null for all.
  */
 export function workOf(
   kind: TransferKind,
@@ -203,5 +216,5 @@ export function workOf(
   }
 }
 
-/** Whether removing what only the target has makes sense with a policy. */
+/** Whether the form's conflict policy allows deleting znodes that exist only in the target. */
 export const mayRemoveExtra = ({ policy }: TransferForm): boolean => policy === 'overwrite' || policy === 'unchanged';

@@ -1,4 +1,4 @@
-/** Where the other end of a copy, a move or a comparison is taken to be, and where something was last put. */
+/** Provides the default target of a copy, a move or a comparison, and remembers the parent path that was used last. */
 
 import { parentPath } from '../../../core/model/zpath.ts';
 import { abilitiesOf, useConnectionsStore } from '../../../app/view/stores/connections.ts';
@@ -7,14 +7,14 @@ import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import { otherPath, type TransferKind } from './transfer-form.ts';
 
 export interface OtherEndProposal {
-  /** The connection; empty where there is none to be had. */
+  /** The ID of the default target connection. It is empty if no suitable connection is open. */
   readonly id: string;
   readonly pathAt: (connectionId: string) => string;
-  /** Keeps for the next time where it went. */
+  /** Stores the job's target parent path as the default for the next transfer. */
   readonly remember: (work: TransferWork) => void;
 }
 
-/** @param many several nodes go below the path, and keep their names */
+/** @param many Whether several znodes go below the target path, each under its own name. */
 export function useOtherEnd({
   kind,
   connectionId,
@@ -31,7 +31,7 @@ export function useOtherEnd({
   const here = connections.byId.get(connectionId);
   const isFile = here?.source !== undefined;
   const others = connections.list.filter((state) => state.connectionId !== connectionId && abilitiesOf(state).write);
-  /** What comes out of a file goes to an ensemble; a subtree is compared with the same one elsewhere. */
+  /** Data from a file defaults to the first writable connection. A comparison defaults to another ensemble. */
   const partner = isFile
     ? (connections.list.find((state) => !state.readOnly)?.connectionId ?? '')
     : kind === 'compare'
@@ -41,7 +41,7 @@ export function useOtherEnd({
   return {
     id: partner ?? connectionId,
     pathAt(id) {
-      // Unless a person says otherwise, to where it was.
+      // Data from a file defaults to its original path.
       if (isFile) return `${here.chroot}${path === '/' ? '' : path}` || '/';
       return otherPath(kind, path, {
         isSameEnsemble: id === connectionId,

@@ -12,7 +12,7 @@ export const transfer: Same<typeof en.transfer> = {
     compare: '比较 {name}',
     delete: '删除 {name} 及其以下所有节点',
   },
-  /** In place of a name in a title. */
+  /** Replaces the znode name in a dialog title when several znodes are selected. */
   chosenNodes: '{n} 个选中的节点',
   form: {
     format: '格式',

@@ -1,6 +1,6 @@
 /**
- * The AdminServer's commands for a server (Commands.java): names, other names, and what each answers, in
- * Apache's fields and their order. `command` and `error` are put behind by whoever prints it.
+ * Defines the AdminServer's commands (Commands.java) with Apache's names, aliases, response fields and field order. The
+ * HTTP handler appends the `command` and `error` fields.
  */
 
 import type { AdminView, ConnectionView } from '../admin-view.ts';
@@ -11,21 +11,21 @@ import { SERVER_VERSION } from '../version.ts';
 import { leaderFields, observerFields, proposalFields, votingFields, zabFields } from './ensemble-commands.ts';
 import { Raw, type Json, type JsonObject } from './json.ts';
 
-/** What a command came to. An error is told beside what else there is. */
+/** The result of an admin command. An error is reported together with any other fields. */
 export interface CommandResult {
   readonly fields: JsonObject;
   readonly error: string | null;
 }
 
 export interface AdminCommand {
-  /** The first is its own, the others lead to it as well. */
+  /** The primary name, followed by its aliases. */
   readonly names: readonly string[];
   run(view: AdminView, query: ReadonlyMap<string, string>): Promise<CommandResult> | CommandResult;
 }
 
 const done = (fields: JsonObject): CommandResult => ({ fields, error: null });
 
-/** A command that only looks. */
+/** Defines a command that takes no query parameters and never reports an error. */
 const shows = (
   names: readonly string[],
   look: (view: AdminView) => JsonObject | Promise<JsonObject>,
@@ -34,11 +34,11 @@ const shows = (
   run: async (view) => done(await look(view)),
 });
 
-/** SelectionKey.OP_READ */
+/** The value of Java's SelectionKey.OP_READ. */
 const READING = 1;
 const SECRET = /pass(word|wd)|superdigest|secret/i;
 
-/** In the order in which `/commands` lists them. */
+/** The commands, in the order in which `/commands` lists them. */
 export const ADMIN_COMMANDS: readonly AdminCommand[] = [
   shows(['configuration', 'conf', 'config'], (view) => snakeCase(view.configuration())),
   shows(['connection_stat_reset', 'crst'], (view) => {
@@ -129,7 +129,7 @@ export function findAdminCommand(name: string): AdminCommand | undefined {
   return BY_NAME.get(name);
 }
 
-/** Empty on a server that has a leader, its local sessions included, as Apache's has it. */
+/** As in Apache's server, the result is empty on a learner, even if it has local sessions. */
 function expiryTimes(view: AdminView): JsonObject {
   if (view.knownSessions() !== null) return {};
   const all = new Map<number, bigint[]>();
@@ -139,7 +139,7 @@ function expiryTimes(view: AdminView): JsonObject {
   return Object.fromEntries([...all].sort(([a], [b]) => a - b).map(([deadlineMs, ids]) => [String(deadlineMs), ids]));
 }
 
-/** maxClientCnxns becomes max_client_cnxns. */
+/** Converts the keys to snake case. For example, maxClientCnxns becomes max_client_cnxns. */
 function snakeCase(pairs: readonly (readonly [string, string | number])[]): JsonObject {
   const named = pairs.map(
     ([name, value]) => [name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`), value] as const,
@@ -231,19 +231,22 @@ function setTraceMask(view: AdminView, query: ReadonlyMap<string, string>): Comm
   return done({ tracemask: view.traceMask });
 }
 
-/** zoo.cfg may hold the passwords of keys. A value goes on in the next line behind a backslash. */
+/**
+ * Hides the values of secret keys in zoo.cfg, such as key store passwords. A trailing backslash continues a value on
+ * the next line.
+ */
 function withoutSecrets(configuration: string): string {
   const entry = /^([ \t\f]*[^#!\s=:][^\s=:]*[ \t\f]*[=: \t\f])((?:[^\n\\]|\\[^]?)*)/gm;
   return configuration.replace(entry, (whole, name: string) => (SECRET.test(name) ? `${name}(hidden)` : whole));
 }
 
-/** Those whose values are secrets are left out, which Apache's server does not do: nobody has to log in here. */
+/** Unlike Apache's server, this omits properties that contain secrets, because the command needs no authentication. */
 function systemProperties(view: AdminView): JsonObject {
   const open = [...view.properties].filter(([name]) => !SECRET.test(name));
   return Object.fromEntries(open.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Doubles are texts among the figures, and numbers in JSON. */
+/** The metrics hold doubles as formatted strings, but JSON must print them as numbers. */
 function monitorValue(name: string, value: string | number): Json {
   const isText = name === 'version' || name === 'server_state';
   return typeof value === 'string' && !isText ? new Raw(value) : value;

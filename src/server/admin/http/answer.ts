@@ -1,4 +1,4 @@
-/** HTTP requests to the AdminServer and to the metrics (JettyAdminServer, PrometheusMetricsProvider). */
+/** The HTTP handlers of the AdminServer and the metrics endpoint (JettyAdminServer, PrometheusMetricsProvider). */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
 import type { StateCommandSettings } from '../../config/admin-settings.ts';
@@ -15,14 +15,14 @@ const text = (status: number, body: string, contentType = 'text/plain; charset=u
   body: encodeUtf8(body),
 });
 
-/** Commands.java */
+/** This message is the same as in Commands.java. */
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests';
 const LOOKING: ReadonlySet<string> = new Set(['GET', 'HEAD']);
 
 /**
- * The AdminServer.
+ * Creates the HTTP handler of the AdminServer.
  *
- * @param url admin.commandURL, such as /commands
+ * @param url The value of admin.commandURL, such as /commands.
  */
 export function adminHandler(server: AdminControl, url: string, settings: StateCommandSettings): HttpHandler {
   const states = new StateCommands(server, settings);
@@ -47,7 +47,7 @@ export function adminHandler(server: AdminControl, url: string, settings: StateC
           ? { fields: {}, error: NOT_SERVING }
           : await command.run(server.view, query);
     const shown = command?.names[0] ?? name;
-    // Apache puts an error before the command's name where the command itself failed.
+    // If the command itself failed, Apache prints the `error` field before the `command` field.
     const tail =
       command !== undefined && result.error !== null
         ? { error: result.error, command: shown }
@@ -61,13 +61,13 @@ function links(url: string): string {
   return names.map((name) => `<a href="${url}/${name}">${name}</a>\n<br/>\n`).join('');
 }
 
-/** The metrics, at /metrics. */
+/** Creates the HTTP handler that serves Prometheus metrics at /metrics. */
 export function metricsHandler(server: Pick<AdminControl, 'view'>): HttpHandler {
   return ({ method, path }) => {
     if (!LOOKING.has(method)) return Promise.resolve(text(405, `${method} is not allowed\n`));
     if (path !== '/metrics')
       return Promise.resolve(text(404, `there is nothing at ${path}; the metrics are at /metrics\n`));
-    // Without a leader it is still up: a failed scrape would hide the lost majority behind servers that seem down.
+    // Return 200 even without a leader. Failed scrapes would make a lost quorum look as if the servers were down.
     return Promise.resolve(
       text(
         200,

@@ -1,4 +1,7 @@
-/** The AdminServer's commands about an ensemble (Commands.LeaderCommand, VotingViewCommand, ZabStateCommand). */
+/**
+ * Builds the responses of the AdminServer's ensemble commands (Commands.LeaderCommand, VotingViewCommand,
+ * ZabStateCommand).
+ */
 
 import { counterOf, epochOf } from '../../../core/model/zxid.ts';
 import type { AdminView } from '../admin-view.ts';
@@ -6,14 +9,14 @@ import { quorumOf, type EnsembleView, type MemberView, type ObserverView } from 
 import type { JsonObject } from './json.ts';
 import { hex } from '../java-text.ts';
 
-/** Who leads; null for a server standing alone or read-only, which has nobody to name. */
+/** Returns the fields that identify the leader, or null on a standalone or read-only server. */
 export function leaderFields(view: AdminView): JsonObject | null {
   const ensemble = quorumOf(view);
   if (ensemble === null) return null;
   return { is_leader: ensemble.leading !== null, leader_id: ensemble.leader.sid, leader_ip: ensemble.leader.host };
 }
 
-/** The voters; none for a server standing alone or read-only. */
+/** Returns the voting members. The result is empty on a standalone or read-only server. */
 export function votingFields(view: AdminView): JsonObject {
   const ensemble = quorumOf(view);
   if (ensemble === null) return { current_config: {} };
@@ -22,7 +25,7 @@ export function votingFields(view: AdminView): JsonObject {
   };
 }
 
-/** How far this server takes part. */
+/** Returns the fields of `zabstate`, which describe this server's role and progress in the ZAB protocol. */
 export function zabFields(view: AdminView): JsonObject {
   const ensemble = quorumOf(view);
   const { lastZxid } = view.tree;
@@ -42,7 +45,7 @@ export function zabFields(view: AdminView): JsonObject {
   };
 }
 
-/** Observers of a leader, or of a follower that takes them. */
+/** Returns the observers that sync from this server, which is either the leader or an observer master. */
 export function observerFields({ ensemble }: AdminView): JsonObject {
   const leading = ensemble?.leading ?? null;
   return {
@@ -65,7 +68,7 @@ function oneObserver(view: ObserverView): JsonObject {
   };
 }
 
-/** A leader's sizes of proposals, for `server_stats`; nothing from others. */
+/** Returns the leader's proposal sizes for `server_stats`. Other servers return no fields. */
 export function proposalFields({ ensemble }: AdminView): JsonObject {
   const sizes = ensemble?.leading?.proposalSizes ?? null;
   if (sizes === null) return {};

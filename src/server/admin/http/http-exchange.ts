@@ -1,14 +1,14 @@
-/** HTTP as administration needs it; platform/ serves it. */
+/** The minimal HTTP interface that the AdminServer needs. The platform layer implements it. */
 
 export interface HttpRequest {
   readonly method: string;
-  /** Without the query, percent-decoded. */
+  /** The percent-decoded path, without the query string. */
   readonly path: string;
   readonly query: ReadonlyMap<string, string>;
-  /** The header of that name. */
+  /** The value of the Authorization header, or null if it is absent. */
   readonly authorization: string | null;
   readonly remoteAddress: string;
-  /** What is sent along. What a handler does not read is thrown away, or ends the connection. */
+  /** The request body. If the handler does not read all of it, the rest is discarded or the connection is closed. */
   readonly body: AsyncIterable<Uint8Array>;
 }
 
@@ -26,7 +26,11 @@ export interface HttpListener {
   close(): Promise<void>;
 }
 
-/** Serves HTTP. @throws UsageError when the address cannot be listened on */
+/**
+ * Starts an HTTP server.
+ *
+ * @throws UsageError if it cannot listen on the address.
+ */
 export type ListenHttp = (
   options: { readonly host: string | null; readonly port: number; readonly idleTimeoutMs: number },
   handler: HttpHandler,

@@ -1,9 +1,9 @@
 /**
- * JSON as Apache's AdminServer prints it (Jackson's indenting printer): a blank before the colon, arrays on one line,
- * 64-bit numbers with every digit.
+ * Formats JSON like Apache's AdminServer (Jackson's pretty printer): a space before each colon, arrays on one line, and
+ * 64-bit integers with full precision.
  */
 
-/** A number as it stands: a double as Java prints it. */
+/** A preformatted number that is printed verbatim, such as a double in Java's format. */
 export class Raw {
   readonly text: string;
 
@@ -17,7 +17,7 @@ export interface JsonObject {
   readonly [name: string]: Json;
 }
 
-/** The text, without a line end behind it. */
+/** Returns the JSON text without a trailing newline. */
 export function printJson(value: Json, indent = ''): string {
   if (value === null || typeof value === 'boolean' || typeof value === 'number') return String(value);
   if (typeof value === 'bigint') return value.toString();

@@ -1,12 +1,12 @@
 /**
- * Metrics in Prometheus' text format 0.0.4, under the names of Apache's PrometheusMetricsProvider: those
- * of mntr without its prefix. A summary has its count and sum; quantiles are not kept here, so none are told.
+ * Exports metrics in the Prometheus text format 0.0.4. As in Apache's PrometheusMetricsProvider, the names are those of
+ * `mntr` without the prefix. Summaries have only a count and a sum, because this server does not track quantiles.
  */
 
 import type { AdminView } from '../admin-view.ts';
 import { counters, gauges, quorumGauges, sumOf, summaries } from '../mntr.ts';
 
-/** The whole page. */
+/** Returns the complete response body of the metrics endpoint. */
 export function prometheusText(view: AdminView): string {
   const lines: string[] = [];
   for (const [name, value] of [...gauges(view), ...quorumGauges(view)])
@@ -26,7 +26,7 @@ function family(name: string, type: string): string[] {
   return [`# HELP ${name} ${name}`, `# TYPE ${name} ${type}`];
 }
 
-/** Every value is a double there. */
+/** Prometheus values are always doubles, so integers get the suffix ".0". */
 function double(value: string | number): string {
   return typeof value === 'number' && Number.isInteger(value) ? `${value}.0` : String(value);
 }

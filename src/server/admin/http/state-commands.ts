@@ -1,6 +1,6 @@
 /**
- * The AdminServer's `snapshot` and `restore` (Commands.SnapshotCommand and RestoreCommand of 3.9): a whole
- * state out and in, for those who may do everything on the root, and seldom.
+ * Implements the AdminServer's `snapshot` and `restore` commands (Commands.SnapshotCommand and RestoreCommand in 3.9).
+ * Both are rate limited and require all permissions on the root znode.
  */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
@@ -27,7 +27,7 @@ export function findStateCommand(name: string): StateCommand | undefined {
   return STATE_COMMANDS.find(({ names }) => names.includes(name));
 }
 
-/** One call in so many ms (RateLimiter). */
+/** Allows at most one call per interval, like Apache's RateLimiter. */
 class Seldom {
   readonly #intervalMs: number;
   #lastMs: number | null = null;
@@ -59,7 +59,7 @@ export class StateCommands {
     this.#restores = new Seldom(settings.intervalMs);
   }
 
-  /** Checks in Apache's order: who asks, whether it is on, whether it is too soon. */
+  /** Runs the checks in Apache's order: authorization, whether the command is enabled, and then the rate limit. */
   async answer(command: StateCommand, request: HttpRequest): Promise<HttpResponse> {
     const { view } = this.#server;
     if (view === null) return told(command, 503);
@@ -115,7 +115,10 @@ function told(
   return { status, contentType: 'application/json', body: encodeUtf8(printJson({ ...fields, command, error })) };
 }
 
-/** The header is a scheme and, for those that have one, a credential (Commands.handleAuthentication, handleAuthorization). */
+/**
+ * Returns the HTTP error for an unauthorized request, or null if it is allowed. The Authorization header contains a
+ * scheme and an optional credential (Commands.handleAuthentication, handleAuthorization).
+ */
 function whyNot(
   { access, tree }: AdminView,
   { authorization, remoteAddress }: HttpRequest,

@@ -1,4 +1,4 @@
-/** Keys about administration. */
+/** The configuration keys for admin commands, metrics, auditing and logging. */
 
 import { flag, leftOut, port, refused, refusedByPart, text, whole, withoutEffect, type KeyRow } from './key-row.ts';
 

@@ -1,4 +1,4 @@
-/** Keys about places, ports and time, and about how much a server takes on. */
+/** The configuration keys for directories, ports, timeouts and load limits. */
 
 import { decimal, flag, hexWhole, port, text, whole, withoutEffect, type KeyRow } from './key-row.ts';
 

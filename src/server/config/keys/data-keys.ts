@@ -1,4 +1,4 @@
-/** Keys about log, snapshots and nodes. */
+/** The configuration keys for the transaction log, snapshots and znodes. */
 
 import { flag, hexWhole, leftOut, refused, text, whole, withoutEffect, yesNo, type KeyRow } from './key-row.ts';
 

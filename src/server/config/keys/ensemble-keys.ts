@@ -1,4 +1,4 @@
-/** Keys about ensembles and their members. */
+/** The configuration keys for ensemble membership, leader election and replication. */
 
 import {
   decimal,

@@ -1,4 +1,7 @@
-/** Reads properties as their rows say: what is not set has its default, what cannot be read is refused by name and value. */
+/**
+ * Reads properties according to their key definitions. An unset key has its default value, and an invalid value causes
+ * an error that names the key and the value.
+ */
 
 import type { KeyRow } from './key-row.ts';
 import { keyRow } from './keys.ts';
@@ -8,9 +11,9 @@ import type { Properties } from '../zoo-cfg.ts';
 const PORT_MAX = 65_535;
 
 export interface KeyReaderOptions {
-  /** Refusals name the property, with its `zookeeper.`, and not the key. */
+  /** Whether error messages use the full property name, with its `zookeeper.` prefix, instead of the key. */
   readonly byProperty?: boolean;
-  /** A key without a value is one that is not set. */
+  /** Whether a key with an empty value is treated as unset. */
   readonly blankIsUnset?: boolean;
 }
 
@@ -23,7 +26,7 @@ export class KeyReader {
     this.#options = options;
   }
 
-  /** As it is written; null: it is not set. */
+  /** Returns the value exactly as configured, or null if the key is not set. */
   given(key: string): string | null {
     return this.#given(keyRow(key))?.text ?? null;
   }
@@ -32,12 +35,15 @@ export class KeyReader {
     return this.given(key) ?? keyRow(key).standard;
   }
 
-  /** @throws ConfigError */
+  /** @throws ConfigError if the value is not a valid number for this key. */
   whole(key: string): number {
     return this.#parsed(key, parseNumber);
   }
 
-  /** @param otherwise of a key that has no default. @throws ConfigError */
+  /**
+   * @param fallback The result for an unset key that has no default.
+   * @throws ConfigError if the value is not a valid boolean.
+   */
   flag(key: string, otherwise = false): boolean {
     if (keyRow(key).standard === null && this.given(key) === null) return otherwise;
     return this.#parsed(key, (name, text, { kind }) =>

@@ -1,32 +1,38 @@
 /**
- * One key of the configuration: how it is read, and what the page about it says (docs/server-configuration.md). Both
- * come from here, so that they cannot differ.
+ * Defines a configuration key: how it is parsed and how it is documented. The parser and the configuration reference
+ * are both derived from these definitions, so they cannot disagree.
  */
 
-/** What a key may hold. A hexWhole may also be hexadecimal, as Java reads its properties; yesNo is as old as skipACL. */
+/**
+ * The type of a key's value. `hexWhole` is an integer that may also be hexadecimal, like Java's system properties.
+ * `yesNo` is the legacy boolean format of keys such as skipACL.
+ */
 export type KeyKind = 'text' | 'whole' | 'hexWhole' | 'port' | 'decimal' | 'flag' | 'yesNo';
 
-/** What becomes of it here; `ensemble`: a server alone heeds it not. */
+/** How this server treats a key. `ensemble` means that only ensemble members use it, not a standalone server. */
 export type Standing = 'honoured' | 'ensemble' | 'no effect' | 'refused';
 
 export interface KeyRow {
   readonly key: string;
   readonly kind: KeyKind;
-  /** What it holds without being set, as one would write it; null: nothing. A refused key may have this value and no other. */
+  /**
+   * The default value as it would be written in zoo.cfg, or null if there is none. A rejected key accepts only this
+   * value.
+   */
   readonly standard: string | null;
   readonly here: Standing;
-  /** In Markdown, for the page. */
+  /** The key's description in the documentation, in Markdown. */
   readonly does: string;
-  /** The least that a number may be. */
+  /** The minimum value of a numeric key. */
   readonly min?: number;
   /**
-   * As a property it has `zookeeper.` before it unless this says otherwise. With `both` names the short one counts; `in
-   * file`: zoo.cfg has a place for it, and it is no property.
+   * How the key is named as a system property. By default it has the prefix `zookeeper.`, and with `alone` it has none.
+   * With `both`, either name works and the short one wins. `in file` marks a native zoo.cfg key that is not a property.
    */
   readonly named?: 'alone' | 'both' | 'in file';
-  /** Without effect, but not without a word in the log where it is set: whoever did may count on it. */
+  /** Logs a warning if this ignored key is set, because the operator may be relying on it. */
   readonly told?: true;
-  /** It is refused only where the part is on that it belongs to, by that part's reader. */
+  /** Rejects the key only if its feature is enabled. The settings reader of that feature performs the check. */
   readonly byPart?: true;
 }
 
@@ -47,9 +53,11 @@ export const port = heeded('port');
 export const decimal = heeded('decimal');
 export const flag = heeded('flag');
 export const yesNo = heeded('yesNo');
-/** It tunes or watches a part that is built in another way here. What it says is not even read. */
+/**
+ * Defines a key that tunes or monitors a component that this server implements differently. Its value is never read.
+ */
 export const withoutEffect = passedOver('no effect');
-/** It belongs to something that is not here and that a server can do without. */
+/** Defines a key for an optional feature that this server does not implement. Setting it logs a warning. */
 export const leftOut: MakeRow = (key, standard, does) => ({ ...withoutEffect(key, standard, does), told: true });
 export const refused = passedOver('refused');
 export const refusedByPart: MakeRow = (key, standard, does, { named } = {}) => ({

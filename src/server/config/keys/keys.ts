@@ -1,4 +1,4 @@
-/** Every key of zoo.cfg and every property that this server or Apache's knows, in the order of docs/server-configuration.md. */
+/** Lists every zoo.cfg key and system property that this server or Apache's server knows, in documentation order. */
 
 import { InvariantError } from '../../../core/base/invariant.ts';
 import { ADMINISTRATION } from './admin-keys.ts';
@@ -9,7 +9,7 @@ import type { KeyRow } from './key-row.ts';
 import { BETWEEN_MEMBERS } from './member-security-keys.ts';
 import { IDENTITIES, TLS } from './security-keys.ts';
 
-/** One for each table of the page. */
+/** Each group corresponds to one table in the configuration reference. */
 export const KEY_TABLES: readonly (readonly KeyRow[])[] = [
   PLACES,
   LIMITS,
@@ -25,13 +25,17 @@ export const KEY_TABLES: readonly (readonly KeyRow[])[] = [
 
 const ROWS: ReadonlyMap<string, KeyRow> = new Map(KEY_TABLES.flat().map((row) => [row.key, row]));
 
-/** Whether a property of this name, without its `zookeeper.`, means something to somebody. */
+/** Returns whether the name, given without its `zookeeper.` prefix, is a known system property. */
 export function isPropertyKey(key: string): boolean {
   const row = ROWS.get(key);
   return row !== undefined && (row.named === undefined || row.named === 'both');
 }
 
-/** The row of a key that there is. */
+/**
+ * Returns the definition of a known key.
+ *
+ * @throws InvariantError if the key is unknown.
+ */
 export function keyRow(key: string): KeyRow {
   const row = ROWS.get(key);
   if (row === undefined) throw new InvariantError(`${key} has no row among the keys of the configuration`);

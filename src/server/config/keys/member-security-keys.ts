@@ -1,4 +1,4 @@
-/** Keys about how the members of an ensemble trust each other. */
+/** The configuration keys for TLS and SASL between ensemble members. */
 
 import { flag, refusedByPart, text, whole, type KeyRow } from './key-row.ts';
 

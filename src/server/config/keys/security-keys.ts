@@ -1,4 +1,4 @@
-/** Keys about who clients are, and about TLS on their ports. */
+/** The configuration keys for client authentication and for TLS on the client ports. */
 
 import { flag, refused, refusedByPart, text, whole, withoutEffect, type KeyRow } from './key-row.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Who may do what: checkACL, fixupACL and the identities that an auth packet adds
- * (ZooKeeperServer.checkACL, PrepRequestProcessor.fixupACL).
+ * Checks ACLs, normalizes them for storage, and authenticates auth packets (ZooKeeperServer.checkACL,
+ * PrepRequestProcessor.fixupACL).
  */
 
 import { equalIds, type Acl, type Id } from '../../../core/model/acl.ts';
@@ -11,14 +11,14 @@ import type { MessageDigests } from '../../../core/base/message-digests.ts';
 import type { AuthProvider, AuthProviders } from './provider.ts';
 
 export interface AccessControlOptions {
-  /** skipACL: everybody may do everything. */
+  /** Whether all ACL checks are disabled (skipACL). */
   readonly skipAcl: boolean;
   readonly superDigest: string | null;
   readonly digestAlgorithm: string;
   readonly digestEnabled: boolean;
-  /** The sasl scheme in ACLs, where it is switched on. */
+  /** The provider of the sasl scheme, if it is enabled. */
   readonly sasl?: AuthProvider | null;
-  /** The x509 scheme, likewise. */
+  /** The provider of the x509 scheme, if it is enabled. */
   readonly x509?: AuthProvider | null;
 }
 
@@ -39,16 +39,16 @@ export class AccessControl {
     this.#providers = new Map(providers.map((provider) => [provider.scheme, provider]));
   }
 
-  /** Whether the server knows the scheme. */
+  /** Returns whether the server has a provider for the scheme. */
   knows(scheme: string): boolean {
     return this.#providers.has(scheme);
   }
 
-  /** @param perm a sum of Perms of which one is enough */
+  /** @param perm A bit mask of Perms. Any one of these permissions is sufficient. */
   allows(acl: readonly Acl[], perm: number, identities: readonly Id[]): boolean {
     if (this.#skip || acl.length === 0) return true;
     const first = acl[0] as Acl;
-    // Nearly every node is open to all; this spares the closures below.
+    // Fast path for the common case of an open znode. It avoids allocating the closures below.
     if ((first.perms & perm) !== 0 && isAnyone(first.id)) return true;
     if (identities.some((id) => id.scheme === 'super')) return true;
     return acl.some((entry) => (entry.perms & perm) !== 0 && this.#matches(entry.id, identities));
@@ -62,9 +62,10 @@ export class AccessControl {
   }
 
   /**
-   * The ACL to store for the one that was asked for: duplicates gone, `auth` replaced by whoever the connection is.
+   * Normalizes a requested ACL for storage. Duplicates are removed, and `auth` entries are replaced by the connection's
+   * identities.
    *
-   * @returns null when it is not valid (-114)
+   * @returns The ACL to store, or null if it is invalid (InvalidACL, -114).
    */
   fixup(acl: readonly Acl[] | null, identities: readonly Id[]): readonly Acl[] | null {
     if (acl === null || acl.length === 0) return null;
@@ -85,7 +86,7 @@ export class AccessControl {
     return out;
   }
 
-  /** The connection's identities after an auth packet; null when it proves nothing (-115). */
+  /** Returns the connection's identities after an auth packet, or null if authentication fails (AuthFailed, -115). */
   authenticate(
     identities: readonly Id[],
     scheme: string,
@@ -98,13 +99,13 @@ export class AccessControl {
     return withIdentities(identities, proved);
   }
 
-  /** As whoAmI shows an identity; `super` has no name. */
+  /** Returns the user name that whoAmI reports for an identity. It is empty for `super`. */
   userName(id: Id): string {
     return this.#providers.get(id.scheme)?.userName(id.id) ?? '';
   }
 }
 
-/** The identities of a connection with more of them. */
+/** Adds identities to those of a connection, without duplicates and in Apache's order. */
 export function withIdentities(identities: readonly Id[], more: readonly Id[]): readonly Id[] {
   const added = more.filter((id) => !identities.some((held) => equalIds(held, id)));
   return added.length === 0 ? identities : inApacheOrder([...identities, ...added]);

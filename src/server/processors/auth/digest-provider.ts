@@ -1,4 +1,4 @@
-/** The digest scheme (DigestAuthenticationProvider): `user:base64(hash("user:password"))`. */
+/** The digest scheme (DigestAuthenticationProvider). An id has the form `user:base64(hash("user:password"))`. */
 
 import { toBase64 } from '../../../core/base/base64.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
@@ -10,13 +10,13 @@ import type { MessageDigests } from '../../../core/base/message-digests.ts';
 export const SUPER: Id = { scheme: 'super', id: '' };
 
 export interface DigestOptions {
-  /** DigestAuthenticationProvider.digestAlg */
+  /** The hash algorithm (DigestAuthenticationProvider.digestAlg). */
   readonly algorithm: string;
-  /** DigestAuthenticationProvider.superDigest: who proves this may do everything. */
+  /** The digest id of the super user, who has all permissions (DigestAuthenticationProvider.superDigest). */
   readonly superDigest: string | null;
 }
 
-/** The id that `user:password` proves. */
+/** Computes the ACL id for a credential of the form `user:password`. */
 export function digestId(userAndPassword: string, algorithm: string, digests: MessageDigests): string {
   const colon = userAndPassword.indexOf(':');
   const user = colon < 0 ? userAndPassword : userAndPassword.slice(0, colon);

@@ -1,19 +1,19 @@
 /**
- * The order in which Apache's server walks the identities of a connection. It keeps them in a ConcurrentHashMap
- * (ServerCnxn.authInfo), and the order shows: in whoAmI, and in the ACL that is stored for `auth`, which two
- * servers must store alike.
+ * Reproduces the order in which Apache's server iterates over a connection's identities, which it stores in a
+ * ConcurrentHashMap (ServerCnxn.authInfo). The order is visible in whoAmI, and in the ACL stored for `auth`, which must
+ * be identical on all servers.
  */
 
 import { binsOfHashMap, inHashOrder, javaHashOfText } from '../../../core/base/java-hash.ts';
 import type { Id } from '../../../core/model/acl.ts';
 
-/** The identities, which come in the order in which they were added, in Apache's. */
+/** Sorts identities from insertion order into Apache's iteration order. */
 export function inApacheOrder(identities: readonly Id[]): readonly Id[] {
-  // A ConcurrentHashMap grows with the item that fills three quarters of it, a HashMap with the one after that.
+  // Add 1 because a ConcurrentHashMap resizes on reaching 75% load, which is one item earlier than a HashMap.
   return inHashOrder(identities, hashOfId, binsOfHashMap(identities.length + 1));
 }
 
-/** As the class that Apache generates for Id computes it. */
+/** Computes the same value as `hashCode` in Apache's generated Id class. */
 function hashOfId({ scheme, id }: Id): number {
   const first = (Math.imul(37, 17) + javaHashOfText(scheme)) | 0;
   return (Math.imul(37, first) + javaHashOfText(id)) | 0;

@@ -1,8 +1,8 @@
-/** The ip scheme (IPAuthenticationProvider): `address` or `address/bits`, IPv4 and IPv6. */
+/** The ip scheme (IPAuthenticationProvider). An id is an IPv4 or IPv6 `address` or `address/bits`. */
 
 import type { AuthProvider } from './provider.ts';
 
-/** The 4 or 16 bytes of an address, or null when it is none. */
+/** Returns the 4 or 16 bytes of an IP address, or null if the text is not a valid address. */
 export function addressBytes(text: string): Uint8Array | null {
   return text.includes(':') ? v6Bytes(text) : v4Bytes(text);
 }
@@ -33,7 +33,7 @@ function v6Bytes(text: string): Uint8Array | null {
   return out;
 }
 
-/** Groups of four hex digits, the last of which may be an IPv4 address. */
+/** Parses colon-separated groups of up to four hex digits. The last group may be an IPv4 address. */
 function v6Groups(text: string): number[] | null {
   if (text === '') return [];
   const groups = text.split(':');

@@ -1,28 +1,31 @@
-/** One authentication scheme, as data and pure functions (AuthenticationProvider). */
+/** The interface of an authentication scheme (AuthenticationProvider). Implementations are stateless. */
 
 import type { Id } from '../../../core/model/acl.ts';
 
 export interface AuthProvider {
   readonly scheme: string;
-  /** Whether an id may stand in an ACL. */
+  /** Returns whether the id is valid in an ACL of this scheme. */
   isValid(id: string): boolean;
-  /** Whether the holder of `held` is whom the ACL's `expression` means. */
+  /** Returns whether a connection's identity matches the id expression of an ACL entry. */
   matches(held: string, expression: string): boolean;
-  /** Whether `auth` in an ACL stands for ids of this scheme. */
+  /** Whether an `auth` entry in an ACL expands to the connection's identities of this scheme. */
   readonly authenticates: boolean;
   /**
-   * The identities that an auth packet proves; null when it proves nothing.
+   * Returns the identities that an auth packet grants, or null if authentication fails.
    *
-   * @param certificateOwner whom the connection's TLS client certificate names; null without one
+   * @param certificateSubject The subject of the client's TLS certificate, or null if it has none.
    */
   authenticate(
     credential: Uint8Array | null,
     remoteAddress: string,
     certificateOwner: string | null,
   ): readonly Id[] | null;
-  /** The name that whoAmI and logs show. */
+  /** Returns the user name that whoAmI and the logs show for an id. */
   userName(id: string): string;
 }
 
-/** The schemes a server knows. `world`, `auth` and `super` are not among them: the checks know these. */
+/**
+ * The server's providers by scheme. `world`, `auth` and `super` have no provider, because the ACL check handles them
+ * itself.
+ */
 export type AuthProviders = ReadonlyMap<string, AuthProvider>;

@@ -1,6 +1,6 @@
 /**
- * The tree as it will be once everything in flight is applied (ChangeRecord, outstandingChanges): the
- * newest change record of a path, else the tree's node. Requests are judged against this, not against the tree.
+ * A view of the tree that includes all transactions that are prepared but not yet applied (ChangeRecord,
+ * outstandingChanges). Write requests are validated against this view, not against the tree itself.
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
@@ -10,12 +10,12 @@ import type { NodeSummary, TreeReader } from '../../tree/tree-reader.ts';
 import { contentChecksum, digestOfContent, isDigested, moveDigest } from '../../txn/tree-digest.ts';
 import { refuse } from '../refusal.ts';
 
-/** A node's next state while it is being made. */
+/** A mutable copy of a znode's metadata, used to build its next state. */
 export type NodeDraft = { -readonly [K in keyof NodeSummary]: NodeSummary[K] };
 
 /**
- * A draft of a node's next state. Field by field: what is spread out of an object takes several times as long, and every
- * write passes here.
+ * Returns a mutable copy of the znode's metadata. The fields are copied explicitly, because object spread is several
+ * times slower and every write runs this code.
  */
 export function draftOf(node: NodeSummary): NodeDraft {
   return {
@@ -40,7 +40,7 @@ export function draftOf(node: NodeSummary): NodeDraft {
 interface Change {
   readonly zxid: bigint;
   readonly path: string;
-  /** null: the node will be gone. */
+  /** The znode's new state, or null if the change deletes it. */
   readonly node: NodeSummary | null;
 }
 
@@ -63,18 +63,21 @@ export class OutstandingChanges {
     this.#digest = tree.digest;
   }
 
-  /** The tree's digest after everything in flight; null when digests are off. */
+  /** The tree digest after all outstanding changes, or null if digests are disabled. */
   get digest(): bigint | null {
     if (!this.#digestEnabled) return null;
     return this.#head === this.#queue.length ? this.#tree.digest : this.#digest;
   }
 
-  /** The number of changes in flight. */
+  /** The number of outstanding changes. */
   get size(): number {
     return this.#queue.length - this.#head;
   }
 
-  /** The node as it will be, or undefined. Both '' and '/' name the root, whose path is '' here. */
+  /**
+   * Returns the znode's state after all outstanding changes, or undefined if it will not exist. The root can be looked
+   * up as '' or '/', and its own path is ''.
+   */
   find(path: string): NodeSummary | undefined {
     const key = path === '/' ? '' : path;
     const change = this.#newest.get(key);
@@ -82,46 +85,46 @@ export class OutstandingChanges {
     return this.#tree.summary(key);
   }
 
-  /** The `content` of a node's record. */
+  /** Computes the `content` checksum of a znode. It is 0 if the znode is not part of the digest. */
   contentOf(path: string, data: Uint8Array | null): number {
     return this.#digestEnabled && isDigested(path) ? contentChecksum(path, data) : 0;
   }
 
-  /** @throws KeeperError NoNode */
+  /** @throws KeeperError (NoNode) if the znode will not exist. */
   get(path: string): NodeSummary {
     return this.find(path) ?? refuse(ErrorCode.NoNode);
   }
 
-  /** A node that is not there yet. */
+  /** Records the creation of a znode. */
   add(zxid: bigint, node: NodeSummary): void {
     this.#move(0, this.#digestOf(node));
     this.#push({ zxid, path: node.path, node });
   }
 
-  /** A node's next state. */
+  /** Records a change to an existing znode. */
   update(zxid: bigint, before: NodeSummary, after: NodeSummary): void {
     this.#move(this.#digestOf(before), this.#digestOf(after));
     this.#push({ zxid, path: after.path, node: after });
   }
 
-  /** A node that goes. */
+  /** Records the deletion of a znode. */
   remove(zxid: bigint, before: NodeSummary): void {
     this.#move(this.#digestOf(before), 0);
     this.#push({ zxid, path: before.path, node: null });
   }
 
-  /** Starts to remember, so that `rollBack` can undo what comes (multi). */
+  /** Starts a multi. Later changes can be undone with `rollBack`. */
   begin(): void {
     invariant(this.#undo === null, 'a multi within a multi');
     this.#undo = { length: this.#queue.length, digest: this.digest ?? 0n, previous: [] };
   }
 
-  /** Keeps what came since `begin`. */
+  /** Keeps the changes that were made since `begin`. */
   keep(): void {
     this.#undo = null;
   }
 
-  /** Undoes what came since `begin`. */
+  /** Undoes the changes that were made since `begin`. */
   rollBack(): void {
     const undo = this.#undo;
     invariant(undo !== null, 'rollBack without begin');
@@ -134,7 +137,7 @@ export class OutstandingChanges {
     }
   }
 
-  /** The transaction was applied: its changes are the tree's now. */
+  /** Discards the change records up to this zxid, because the tree now contains them. */
   applied(zxid: bigint): void {
     const queue = this.#queue;
     while (this.#head < queue.length) {
@@ -153,8 +156,8 @@ export class OutstandingChanges {
   }
 
   /**
-   * The ephemerals that a session will have had when everything in flight is applied, in the order in which Apache's
-   * server takes them away: that of a cloned HashSet, to which those in flight are added.
+   * Returns the session's ephemeral znodes, including outstanding changes. They are in the order in which Apache's
+   * server deletes them: that of a cloned HashSet to which the outstanding ones are added.
    */
   ephemeralsOf(sessionId: bigint): string[] {
     const applied = this.#tree.ephemeralsOf(sessionId);

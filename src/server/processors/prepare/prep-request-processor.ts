@@ -1,7 +1,7 @@
 /**
- * The stage that decides (PrepRequestProcessor): in goes a write, out comes a transaction with its zxid, time and
- * digest. A refused write is a transaction too (type error): it uses up a zxid and stands in the log (PrepRequestProcessor).
- * Must hold: what this stage puts into a transaction can be applied without any further decision.
+ * Turns each write request into a transaction with a zxid, a timestamp and a digest (PrepRequestProcessor). A rejected
+ * write also becomes a transaction, of type error, which consumes a zxid and is logged. All validation happens here, so
+ * every transaction can be applied unconditionally.
  */
 
 import { decodeUtf8 } from '../../../core/base/text.ts';
@@ -36,18 +36,18 @@ export class PrepRequestProcessor {
   readonly #tools: PrepareTools;
   #zxid: bigint;
 
-  /** @param lastZxid the last transaction that is in the log */
+  /** @param lastZxid The zxid of the last logged transaction. */
   constructor(tools: PrepareTools, lastZxid: bigint) {
     this.#tools = tools;
     this.#zxid = lastZxid;
   }
 
-  /** The zxid that was given out last. */
+  /** The most recently assigned zxid. */
   get lastZxid(): bigint {
     return this.#zxid;
   }
 
-  /** Decides a write. Every call uses up one zxid. */
+  /** Validates a write and returns its transaction. Every call consumes one zxid. */
   prepare(request: Request, now: PrepareTime): Transaction {
     const zxid = ++this.#zxid;
     const timeMs = BigInt(Math.floor(now.wallMs));
@@ -60,12 +60,15 @@ export class PrepRequestProcessor {
     };
   }
 
-  /** Where a list of paths is awaited, a digest in its place would be taken for one (SerializeUtils.deserializeTxn). */
+  /**
+   * A closeSession without its path list must have no digest, because readers would parse the digest as that list
+   * (SerializeUtils.deserializeTxn).
+   */
   #namesNothing(body: TxnBody): boolean {
     return body.type === -11 && body.paths === null && this.#tools.options.closeSessionPaths;
   }
 
-  /** The transaction was applied: its changes no longer count as outstanding. */
+  /** Removes the changes of an applied transaction from the outstanding changes. */
   applied(zxid: bigint): void {
     this.#tools.outstanding.applied(zxid);
   }

@@ -1,11 +1,11 @@
-/** check, within a multi (PrepRequestProcessor.pRequest2Txn). */
+/** Prepares the check operation of a multi (PrepRequestProcessor.pRequest2Txn). */
 
 import { permsOf } from '../../../core/wire/operation.ts';
 import { check, type CheckVersionRequest } from '../../../core/wire/operations/check.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import { checkAccess, checkPath, checkSession, nextVersion, type PrepareContext } from './prepare-context.ts';
 
-/** @throws KeeperError what the client is told */
+/** @throws KeeperError with the error code for the client if the check fails. */
 export function prepareCheck(context: PrepareContext, wanted: CheckVersionRequest): TxnBody {
   checkSession(context);
   const { path } = wanted;

@@ -1,4 +1,4 @@
-/** What the preparation of one write has at hand, and the checks that several operations share. */
+/** The context for preparing one write request, and the checks that several operations share. */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { Acl } from '../../../core/model/acl.ts';
@@ -18,38 +18,42 @@ export interface PrepareOptions {
   readonly digestEnabled: boolean;
   readonly enforceQuota: boolean;
   readonly reconfigEnabled: boolean;
-  /** closeSessionTxn.enabled: the transaction names the ephemerals that go. */
+  /** Whether a closeSession transaction lists the ephemeral znodes that it deletes (closeSessionTxn.enabled). */
   readonly closeSessionPaths: boolean;
-  /** jute.maxbuffer: what other members surely take in. */
+  /** The value of jute.maxbuffer, which is the largest size that other members are guaranteed to accept. */
   readonly requestBytesMax: number;
 }
 
 /**
- * Judges a reconfiguration, and gives the text of the new configuration.
+ * Validates a reconfig request and returns the encoded text of the new configuration.
  *
- * @throws KeeperError what the client is told
+ * @throws KeeperError with the error code for the client if the request is rejected.
  */
 export type Reconfigure = (request: ReconfigRequest, zxid: bigint) => Uint8Array;
 
-/** @param top the path with the quota @param used what there would be @param hard whether it is refused for that */
+/**
+ * @param quotaRoot The path on which the quota is set.
+ * @param used The usage that the write would result in.
+ * @param hard Whether this is a hard limit, which rejects the write.
+ */
 export type QuotaNote = (top: string, what: 'count' | 'bytes', used: number, limit: number, hard: boolean) => void;
 
-/** What stays the same from write to write. */
+/** The dependencies that are the same for every write. */
 export interface PrepareTools {
   readonly options: PrepareOptions;
   readonly tree: TreeReader;
   readonly outstanding: OutstandingChanges;
   readonly access: AccessControl;
   readonly sessions: DecidingSessions;
-  /** Told what would go over a limit, for the log. */
+  /** Called when a write would exceed a quota, so that it can be logged. */
   readonly quotaPassed?: QuotaNote | undefined;
-  /** Absent where there is nothing to reconfigure: on a server that stands alone. */
+  /** Absent on a standalone server, which cannot be reconfigured. */
   readonly reconfigure?: Reconfigure | undefined;
 }
 
 /**
- * One write: its request, and the number and time it gets; with the tools by name, as every rule wants them. A class
- * because an object spread out of the tools takes longer to make than most writes take to decide.
+ * Holds one write request, its zxid and timestamp, and the shared dependencies. It is a class because copying the
+ * dependencies with object spread would take longer than preparing a typical write.
  */
 export class PrepareContext implements PrepareTools {
   readonly options: PrepareOptions;
@@ -62,7 +66,7 @@ export class PrepareContext implements PrepareTools {
   readonly request: Request;
   readonly zxid: bigint;
   readonly timeMs: bigint;
-  /** On the monotonic clock, for session deadlines. */
+  /** The monotonic time, which is used for session deadlines. */
   readonly nowMs: number;
 
   constructor(tools: PrepareTools, request: Request, zxid: bigint, timeMs: bigint, nowMs: number) {
@@ -80,54 +84,61 @@ export class PrepareContext implements PrepareTools {
   }
 }
 
-/** The request's record. @throws WireError when the bytes are none; more bytes than needed do not matter, as in Apache's */
+/**
+ * Decodes the body of a request. As in Apache's server, extra trailing bytes are ignored.
+ *
+ * @throws WireError if the body is malformed.
+ */
 export function decodeBody<T>(codec: Codec<T>, request: Request): T {
   return codec.read(new JuteReader(request.body));
 }
 
-/** @throws KeeperError UnknownSession or SessionExpired */
+/** @throws KeeperError if the session is unknown, has expired or has moved to another server. */
 export function checkSession(context: PrepareContext): void {
   const { sessionId, owner } = context.request;
   const code = context.sessions.check(sessionId, owner);
   if (code !== 0) refuse(code);
 }
 
-/** @throws KeeperError BadArguments */
+/** @throws KeeperError (BadArguments) if the path is invalid. */
 export function checkPath(path: string): void {
   if (pathProblem(path) !== null) refuse(ErrorCode.BadArguments);
 }
 
-/** @throws KeeperError NoAuth */
+/** @throws KeeperError (NoAuth) if the ACL does not grant the permission to the requester. */
 export function checkAccess(context: PrepareContext, acl: readonly Acl[], perm: number): void {
   if (!context.access.allows(acl, perm, context.request.identities)) refuse(ErrorCode.NoAuth);
 }
 
 /**
- * The ACL to store.
+ * Returns the normalized ACL to store.
  *
- * @throws KeeperError InvalidAcl
+ * @throws KeeperError (InvalidAcl) if the ACL is invalid.
  */
 export function fixedAcl(context: PrepareContext, acl: readonly Acl[] | null): readonly Acl[] {
   return context.access.fixup(acl, context.request.identities) ?? refuse(ErrorCode.InvalidAcl);
 }
 
 /**
- * The version after a change (checkAndIncVersion).
+ * Checks the expected version and returns the next version (checkAndIncVersion).
  *
- * @param expected -1 stands for any
- * @throws KeeperError BadVersion
+ * @param expected The version that the client expects, or -1 to match any version.
+ * @throws KeeperError (BadVersion) if the versions differ.
  */
 export function nextVersion(current: number, expected: number): number {
   if (expected !== -1 && expected !== current) refuse(ErrorCode.BadVersion);
   return (current + 1) | 0;
 }
 
-/** The parent's path as Apache cuts it off: '' for the root; the path is judged later. -1 slash is the caller's business. */
+/**
+ * Returns the text before the last slash, as Apache's server does, so the root is ''. The path is not validated, and
+ * the caller must ensure that it contains a slash.
+ */
 export function rawParent(path: string): string {
   return path.slice(0, path.lastIndexOf('/'));
 }
 
-/** Paths that nobody deletes (DataTree.isSpecialPath). */
+/** Returns whether the path is a system znode that cannot be deleted (DataTree.isSpecialPath). */
 export function isSpecialPath(path: string): boolean {
   return path === '/' || path === '/zookeeper' || path === '/zookeeper/quota' || path === CONFIG_PATH;
 }

@@ -1,4 +1,4 @@
-/** create, create2, createContainer, createTTL (pRequest2TxnCreate). */
+/** Prepares create, create2, createContainer and createTTL requests (PrepRequestProcessor.pRequest2TxnCreate). */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { Acl } from '../../../core/model/acl.ts';
@@ -33,9 +33,9 @@ export interface CreateArguments {
 }
 
 /**
- * @param type 1, 15, 19 or 21
- * @param ttlMs -1 for all but createTTL
- * @throws KeeperError what the client is told
+ * @param type The opcode: create (1), create2 (15), createContainer (19) or createTTL (21).
+ * @param ttlMs The time to live for createTTL, and -1 for the other operations.
+ * @throws KeeperError with the error code for the client if the request is rejected.
  */
 export function prepareCreate(context: PrepareContext, type: number, wanted: CreateArguments, ttlMs = -1n): TxnBody {
   const mode = checkMode(context, type, wanted, ttlMs);
@@ -67,13 +67,13 @@ export function prepareCreate(context: PrepareContext, type: number, wanted: Cre
   return { type: type as 1 | 15, path, data, acl, ephemeral: isEphemeral(mode), parentCVersion };
 }
 
-/** Flags, the TTL feature and range, and the session: all before the path is looked at. */
+/** Validates the flags, the TTL and the session. These checks run before the path is validated. */
 function checkMode(context: PrepareContext, type: number, wanted: CreateArguments, ttl: bigint): CreateMode {
   const { flags: mode } = wanted;
   if (!isCreateMode(mode)) refuse(ErrorCode.BadArguments);
   if (isTtl(mode) && !context.options.extendedTypes) refuse(ErrorCode.Unimplemented);
   const badTtl = isTtl(mode) ? ttl <= 0n || ttl > TTL_MS_MAX : ttl >= 0n;
-  // A TTL transaction without a time to live cannot be applied; Apache's server takes it in.
+  // Reject createTTL without a TTL mode, because that transaction cannot be applied. Apache's server accepts it.
   if (badTtl || (type === Op.createTtl && !isTtl(mode))) refuse(ErrorCode.BadArguments);
   if (isEphemeral(mode)) {
     const { sessionId, owner, ephemeralRefusal } = context.request;
@@ -85,7 +85,9 @@ function checkMode(context: PrepareContext, type: number, wanted: CreateArgument
   return mode;
 }
 
-/** The stored owner as applying the transaction will set it: its type decides, not the flags alone. */
+/**
+ * Returns the ephemeralOwner that applying the transaction will store. It depends on the opcode, not only on the flags.
+ */
 function ownerFor(context: PrepareContext, type: number, mode: CreateMode, ttl: bigint): bigint {
   if (type === Op.createContainer) return CONTAINER_OWNER;
   if (type === Op.createTtl) return ttlOwner(ttl);

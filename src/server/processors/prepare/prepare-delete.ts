@@ -1,4 +1,7 @@
-/** delete, and deleteContainer, which only the server asks of itself (PrepRequestProcessor.pRequest2Txn). */
+/**
+ * Prepares delete requests, and the deleteContainer requests that only the server itself issues
+ * (PrepRequestProcessor.pRequest2Txn).
+ */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { ownerKind } from '../../../core/model/create-mode.ts';
@@ -17,7 +20,7 @@ import {
 import { draftOf } from './outstanding-changes.ts';
 import { refuse } from '../refusal.ts';
 
-/** @throws KeeperError what the client is told */
+/** @throws KeeperError with the error code for the client if the request is rejected. */
 export function prepareDelete(context: PrepareContext, wanted: DeleteRequest): TxnBody {
   checkSession(context);
   const { path } = wanted;
@@ -30,7 +33,10 @@ export function prepareDelete(context: PrepareContext, wanted: DeleteRequest): T
   return { type: 2, path };
 }
 
-/** A container or TTL node whose time has come; it may have got a child, or be gone, since it was chosen. */
+/**
+ * Prepares the deletion of an expired container or TTL znode. The znode may have gained a child or been deleted since
+ * it was selected.
+ */
 export function prepareDeleteContainer(context: PrepareContext, path: string): TxnBody {
   const parent = parentOf(context, path);
   const node = context.outstanding.get(path);
@@ -45,7 +51,7 @@ function parentOf(context: PrepareContext, path: string): NodeSummary {
   return context.outstanding.get(rawParent(path));
 }
 
-/** Both records of a removal: the parent's, then the node's. */
+/** Records the two changes of a deletion: the update of the parent, then the removal of the znode. */
 export function removeNode(context: PrepareContext, parent: NodeSummary, node: NodeSummary): void {
   const { outstanding, zxid } = context;
   const after = draftOf(parent);

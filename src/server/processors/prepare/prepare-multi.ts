@@ -1,6 +1,7 @@
 /**
- * multi (PrepRequestProcessor, OpCode.multi): all parts under one zxid, each seeing what the ones before it did, or none. A failed one
- * is a transaction as well: the parts before the failure as they were, the failing one with its code, the rest with -2.
+ * Prepares a multi (PrepRequestProcessor, OpCode.multi). All operations share one zxid and apply atomically, and each
+ * sees the effects of the earlier ones. A failed multi is also a transaction: earlier operations are unchanged, the
+ * failed one has its error code, and later ones have -2.
  */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
@@ -16,7 +17,7 @@ import { prepareDelete } from './prepare-delete.ts';
 import { refuse } from '../refusal.ts';
 import { prepareSetData } from './prepare-set-data.ts';
 
-/** @throws KeeperError MarshallingError when one part cannot be read; nothing of the multi is left then */
+/** @throws KeeperError (MarshallingError) if an operation is malformed. No change of the multi remains in that case. */
 export function prepareMulti(context: PrepareContext, ops: readonly MultiOp[]): TxnBody {
   if (ops.some(isUnreadable)) refuse(ErrorCode.MarshallingError);
   const parts: TxnBody[] = [];
@@ -59,15 +60,18 @@ function preparePart(context: PrepareContext, op: MultiOp): TxnBody {
   }
 }
 
-/** A create with flags that there are not, or with those of a TTL node and no time to live (MultiOperationRecord.deserialize). */
+/**
+ * Returns whether a create has unknown flags, or TTL flags without a time to live (MultiOperationRecord.deserialize).
+ */
 function isUnreadable(op: MultiOp): boolean {
   if (op.type !== Op.create && op.type !== Op.create2 && op.type !== Op.createContainer) return false;
   return !isCreateMode(op.request.flags) || isTtl(op.request.flags);
 }
 
 /**
- * Within a multi the flags of a container make one of any create, and createTTL without those of a TTL node is a plain
- * create (Op.create). So is create2, although Apache's later servers log it as such: those before 3.8.2 would not apply it.
+ * Inside a multi, container flags turn any create into createContainer, and createTTL without TTL flags is a plain
+ * create (Op.create). create2 is also logged as a plain create. Newer Apache servers log create2, but servers before
+ * 3.8.2 would not apply it.
  */
 function createType(type: number, flags: number): number {
   return type === Op.createContainer || flags === CreateMode.CONTAINER ? Op.createContainer : Op.create;

@@ -1,4 +1,7 @@
-/** reconfig (pRequest2Txn): a new configuration of the ensemble, written to /zookeeper/config. */
+/**
+ * Prepares a reconfig request, which writes a new ensemble configuration to /zookeeper/config
+ * (PrepRequestProcessor.pRequest2Txn).
+ */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { CONFIG_PATH } from '../../../core/model/zpath.ts';
@@ -9,10 +12,10 @@ import { checkAccess, checkSession, type PrepareContext } from './prepare-contex
 import { draftOf } from './outstanding-changes.ts';
 import { refuse } from '../refusal.ts';
 
-/** The version that the node always has: its data says the configuration's. */
+/** The config znode always has this version. The configuration's own version is stored in the znode's data. */
 const NODE_VERSION = -1;
 
-/** @throws KeeperError what the client is told */
+/** @throws KeeperError with the error code for the client if the request is rejected. */
 export function prepareReconfig(context: PrepareContext, wanted: ReconfigRequest): TxnBody {
   if (!context.options.reconfigEnabled) return refuse(ErrorCode.ReconfigDisabled);
   checkSession(context);

@@ -1,4 +1,4 @@
-/** createSession and closeSession (PrepRequestProcessor.pRequest2Txn). */
+/** Prepares createSession and closeSession requests (PrepRequestProcessor.pRequest2Txn). */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
@@ -6,12 +6,12 @@ import type { PrepareContext } from './prepare-context.ts';
 import { rawParent } from './prepare-context.ts';
 import { removeNode } from './prepare-delete.ts';
 
-/** In front of each path. */
+/** The size of the length prefix before each path. */
 const LENGTH_BYTES = 4;
-/** Of UTF-8, for one of a string's. */
+/** One UTF-16 code unit takes at most this many bytes in UTF-8. */
 const CHARACTER_BYTES_MAX = 3;
 
-/** From here on the session is tracked, so that what its client sends next is judged rightly. */
+/** Starts tracking the session immediately, so that the client's next requests pass the session check. */
 export function prepareCreateSession(context: PrepareContext, timeoutMs: number): TxnBody {
   const { sessionId, owner = 0 } = context.request;
   context.sessions.track(sessionId, timeoutMs, context.nowMs);
@@ -20,8 +20,8 @@ export function prepareCreateSession(context: PrepareContext, timeoutMs: number)
 }
 
 /**
- * Takes the session's ephemerals with it, those in flight included. Where they are too many to be named, the transaction
- * names none, as before 3.6: every server knows whose they are.
+ * Deletes the session's ephemeral znodes, including outstanding ones. If they are too many to list, the transaction
+ * lists none, as before ZooKeeper 3.6. Each server then finds them itself.
  */
 export function prepareCloseSession(context: PrepareContext): TxnBody {
   const { outstanding, request } = context;
@@ -38,7 +38,10 @@ export function prepareCloseSession(context: PrepareContext): TxnBody {
   };
 }
 
-/** Whether members take in a transaction with so many paths: what is longer than jute.maxbuffer Apache's refuse, and leave (ZOOKEEPER-4306). */
+/**
+ * Returns whether a closeSession transaction that lists these paths fits in jute.maxbuffer. Apache followers reject a
+ * larger one and drop out of the quorum (ZOOKEEPER-4306).
+ */
 function fits(paths: readonly string[], bytesMax: number): boolean {
   const bytes = (ofPath: (path: string) => number): number =>
     paths.reduce((sum, path) => sum + LENGTH_BYTES + ofPath(path), 0);

@@ -1,4 +1,7 @@
-/** setACL; the version it compares is the aversion (PrepRequestProcessor.pRequest2Txn). */
+/**
+ * Prepares a setACL request. The expected version is compared with the znode's aversion
+ * (PrepRequestProcessor.pRequest2Txn).
+ */
 
 import { permsOf } from '../../../core/wire/operation.ts';
 import { setAcl, type SetAclRequest } from '../../../core/wire/operations/set-acl.ts';
@@ -6,7 +9,7 @@ import type { TxnBody } from '../../txn/transaction.ts';
 import { checkAccess, checkPath, checkSession, fixedAcl, nextVersion, type PrepareContext } from './prepare-context.ts';
 import { draftOf } from './outstanding-changes.ts';
 
-/** @throws KeeperError what the client is told */
+/** @throws KeeperError with the error code for the client if the request is rejected. */
 export function prepareSetAcl(context: PrepareContext, wanted: SetAclRequest): TxnBody {
   checkSession(context);
   const { path } = wanted;

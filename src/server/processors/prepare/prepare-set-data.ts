@@ -1,4 +1,4 @@
-/** setData (PrepRequestProcessor.pRequest2Txn). */
+/** Prepares a setData request (PrepRequestProcessor.pRequest2Txn). */
 
 import { permsOf } from '../../../core/wire/operation.ts';
 import { setData, type SetDataRequest } from '../../../core/wire/operations/set-data.ts';
@@ -8,7 +8,7 @@ import { draftOf } from './outstanding-changes.ts';
 import { checkQuota } from './quota-check.ts';
 import { validateQuotaNode } from './quota-validation.ts';
 
-/** @throws KeeperError what the client is told */
+/** @throws KeeperError with the error code for the client if the request is rejected. */
 export function prepareSetData(context: PrepareContext, wanted: SetDataRequest): TxnBody {
   checkSession(context);
   const { path, data } = wanted;

@@ -1,4 +1,7 @@
-/** Limits of quotas (ZooKeeperServer.checkQuota): soft ones are told of in the log, hard ones refuse. */
+/**
+ * Enforces quotas (ZooKeeperServer.checkQuota). Exceeding a soft limit is logged, and exceeding a hard limit is
+ * rejected.
+ */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { pathLineage } from '../../../core/model/zpath.ts';
@@ -8,11 +11,11 @@ import type { PrepareContext } from './prepare-context.ts';
 import { refuse } from '../refusal.ts';
 
 /**
- * Refuses what would go over a hard limit, when enforceQuota is on; a soft one counts where no hard one is set.
+ * Checks a write against the nearest quota if enforceQuota is on. A soft limit applies only if no hard limit is set.
  *
- * @param bytesMore how many bytes of data more there would be
- * @param countMore how many nodes more there would be
- * @throws KeeperError QuotaExceeded
+ * @param addedBytes The change in data size that the write causes.
+ * @param addedNodes The change in the number of znodes that the write causes.
+ * @throws KeeperError (QuotaExceeded) if the write would exceed a hard limit.
  */
 export function checkQuota(context: PrepareContext, path: string, bytesMore: number, countMore: number): void {
   if (!context.options.enforceQuota) return;
@@ -33,7 +36,7 @@ export function checkQuota(context: PrepareContext, path: string, bytesMore: num
   check('bytes', 'byteHardLimit', bytesMore);
 }
 
-/** The deepest path at or above this one that has a quota. */
+/** Returns the path itself or its closest ancestor that has a quota, or null if there is none. */
 function quotaAbove(tree: TreeReader, path: string): string | null {
   const lineage = pathLineage(path);
   for (let i = lineage.length - 1; i > 0; i--) {

@@ -1,14 +1,14 @@
-/** Lines in the log about quotas that are passed (ZooKeeperServer.checkQuota, RateLogger): seldom, however often that happens. */
+/** Logs rate-limited warnings about exceeded quotas (ZooKeeperServer.checkQuota, RateLogger). */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
 import type { QuotaNote } from './prepare-context.ts';
 
 const EVERY_MS = 60_000;
-/** Beyond so many paths at one time, the oldest may be told of twice. */
+/** With more exceeded quotas than this, the oldest one may be logged again before its interval has passed. */
 const REMEMBERED_MAX = 1000;
 
-/** One line a minute for each path with a quota and each thing that it limits. */
+/** Creates a listener that logs at most one warning per minute for each quota path and kind of limit. */
 export function quotaNotes(logger: Logger, clock: Clock): QuotaNote {
   const toldMs = new Map<string, number>();
   return (path, what, used, limit, hard) => {

@@ -1,7 +1,6 @@
 /**
- * The last stage (FinalRequestProcessor): requests become replies, changes become events.
- * In: a read, or a write with what applying it gave. Out: one frame each.
- * Must hold: events of a change are sent before any answer that shows it.
+ * The last request processor (FinalRequestProcessor). It encodes replies to reads and to applied writes, and turns tree
+ * changes into watch events. The events of a change are always sent before any reply that reflects it.
  */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
@@ -22,15 +21,15 @@ import { WATCH_READERS } from './watch-requests.ts';
 import { writeAnswer } from './writes.ts';
 
 export interface Reply {
-  /** Good until the next reply is made. */
+  /** The encoded frame, which is valid only until the next reply is built. */
   readonly frame: Uint8Array;
   readonly zxid: bigint;
   readonly err: number;
 }
 
-/** The connections as events see them. */
+/** Delivers watch events to client connections. */
 export interface EventSink {
-  /** Who the connection is; null when it is gone. */
+  /** Returns the identities of a connection, or null if it has closed. */
   identitiesOf(connection: ConnectionKey): readonly Id[] | null;
   sendEvent(connection: ConnectionKey, frame: Uint8Array, notice: WatchNotice): void;
 }
@@ -58,7 +57,7 @@ export class FinalRequestProcessor {
     };
   }
 
-  /** Answers a read. */
+  /** Executes a read and returns its reply. */
   read(connection: ConnectionKey, request: Request): Reply {
     return this.#reply(request, () => {
       if (request.refusal !== undefined) return request.refusal;
@@ -66,16 +65,17 @@ export class FinalRequestProcessor {
     });
   }
 
-  /** Answers a write that was applied. */
+  /** Returns the reply to a write that has been applied. */
   written(request: Request, result: ApplyResult): Reply {
     return this.#reply(request, () => {
-      // The leader does not know a local session, and says that it has expired; this server knows better (FinalRequestProcessor).
+      // The leader reports an unknown local session as expired, so use the more precise local error
+      // (FinalRequestProcessor).
       if (request.ephemeralRefusal !== undefined && result.type !== Op.multi) return request.ephemeralRefusal;
       return writeAnswer(result, request);
     });
   }
 
-  /** Sends the events of changes. */
+  /** Sends the watch events that the changes trigger. */
   announce(changes: readonly TreeChange[]): void {
     for (const change of changes) this.#send(this.#parts.watches.trigger(change));
   }
@@ -103,7 +103,8 @@ export class FinalRequestProcessor {
     const made = answerOf(make);
     const err = typeof made === 'number' ? made : 0;
     const answer = typeof made === 'number' ? null : made;
-    // What is refused before anybody decides on it is no part of the history (ZooKeeperServer.authWriteRequest).
+    // A request that the eager ACL check rejected has no transaction, so its reply has zxid 0
+    // (ZooKeeperServer.authWriteRequest).
     const zxid = isEagerRefusal(request) ? 0n : this.#parts.tree.lastZxid;
     const xid = request.type === Op.ping && err === 0 ? Xid.PING : request.cxid;
     const frame = replyFrame(xid, zxid, err, answer?.codec ?? null, answer?.body as never);
@@ -121,7 +122,7 @@ function answerOf(make: () => Answer): Answer {
   }
 }
 
-/** What is answered without a change of the tree. A session that closes here is this server's alone. */
+/** The handlers of requests that do not change the tree. closeSession arrives here only for local sessions. */
 const READERS: ReadonlyMap<number, Reader> = new Map([
   [Op.ping, () => null],
   [Op.closeSession, () => null],

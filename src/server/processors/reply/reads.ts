@@ -1,4 +1,4 @@
-/** Reads of nodes (FinalRequestProcessor), by the codes of their operations. */
+/** The handlers of requests that read znodes, by opcode (FinalRequestProcessor). */
 
 import { inOrderOfClone } from '../../../core/base/java-hash.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
@@ -27,7 +27,7 @@ import {
   type ReplyTools,
 } from './reply-tools.ts';
 
-/** @throws KeeperError NoNode or NoAuth */
+/** @throws KeeperError with the code NoNode or NoAuth. */
 function readable(tools: ReplyTools, path: string, perms: number, identities: readonly Id[]): ServedNode {
   const node = tools.tree.served(path) ?? refuse(ErrorCode.NoNode);
   demand(tools, node.acl, perms, identities);
@@ -35,9 +35,9 @@ function readable(tools: ReplyTools, path: string, perms: number, identities: re
 }
 
 /**
- * Reads a node that is there and whose ACL gives what the table of operations asks for.
+ * Defines a handler that first checks that the znode exists and that its ACL grants the operation's permission.
  *
- * @param watch the kind that a request may leave
+ * @param watch The kind of watch that the request may register.
  */
 function nodeReader<Req extends { readonly path: string; readonly watch?: boolean }, Res>(
   operation: Operation<Req, Res>,
@@ -52,7 +52,7 @@ function nodeReader<Req extends { readonly path: string; readonly watch?: boolea
   });
 }
 
-/** getChildren and getChildren2, from names that the tree has encoded already. */
+/** Defines the handler of getChildren or getChildren2, which uses the tree's pre-encoded child names. */
 function childrenReader(operation: typeof getChildren | typeof getChildren2): readonly [number, Reader] {
   const perms = permsOf(operation);
   const response: Pick<Codec<{ readonly names: Uint8Array; readonly node: ServedNode }>, 'write'> = {
@@ -76,9 +76,9 @@ function readExists(tools: ReplyTools, { connection, request }: Asked): Answer {
   const { path, watch } = bodyOf(PathWatchRequest, request);
   if (path.includes('\0')) return ErrorCode.BadArguments;
   const node = tools.tree.served(path);
-  // Only since 3.8.4, so that it is no permission of the table.
+  // `exists` has required READ only since 3.8.4, so this permission is not in the operation table.
   if (node !== undefined && tools.options.existsNeedsRead) demand(tools, node.acl, Perms.READ, request.identities);
-  // Left also where no node is: its creation is what many wait for.
+  // Register the watch even if the znode is missing, because clients use it to wait for the znode's creation.
   if (watch) tools.watches.add(connection, path, 'exist');
   return node === undefined ? ErrorCode.NoNode : answer(StatRecord, node.stat);
 }
@@ -97,20 +97,20 @@ export const NODE_READERS: readonly (readonly [number, Reader])[] = [
   reader(whoAmI, (tools, _body, { request }) => ({
     clientInfo: request.identities.map((id) => ({ authScheme: id.scheme, user: tools.access.userName(id) })),
   })),
-  // Of a server that stands alone: all it has is as new as it gets. The path, which may be null, is only echoed.
+  // A standalone server is always up to date, so sync only echoes the path, which may be null.
   [Op.sync, (_tools, { request }) => answer(nullableUstring, bodyOf(nullableUstring, request))],
-  // Each part succeeds or fails for itself; no watch is left.
+  // Each operation succeeds or fails independently, and none registers a watch.
   reader(multiRead, (tools, ops, { request }) => readMany(tools, ops, request.identities)),
 ];
 
-/** Whoever may not change an ACL does not get to see the password hashes in it. */
+/** Hides the password hash of a digest entry from clients that lack the ADMIN permission. */
 function masked(entry: Acl): Acl {
   if (entry.id.scheme !== 'digest') return entry;
   return { perms: entry.perms, id: { scheme: 'digest', id: entry.id.id.replace(/:.*/, ':x') } };
 }
 
 function readEphemerals(tools: ReplyTools, { request }: Asked): Answer {
-  // A null prefix stands for all, so the request's own record is too strict here.
+  // Decode the prefix directly, because null means all znodes and the request record would reject it.
   const prefixPath = bodyOf(nullableUstring, request) ?? '';
   const all = inOrderOfClone(tools.tree.ephemeralsOf(request.sessionId));
   const prefix = prefixPath.trim();

@@ -1,4 +1,4 @@
-/** Frames that go to clients. */
+/** Encodes the frames that the server sends to clients. */
 
 import type { Codec } from '../../../core/wire/jute/codec.ts';
 import { JuteWriter } from '../../../core/wire/jute/jute-writer.ts';
@@ -10,8 +10,8 @@ const SCRATCH_BYTES = 64 * 1024;
 let scratch = new JuteWriter(SCRATCH_BYTES);
 
 /**
- * A reply with its length in front; no body when `codec` is null or there is an error. Nearly all replies are short,
- * and an array for each is what answering costs most: the bytes are good until the next call.
+ * Encodes a length-prefixed reply. The body is omitted if `codec` is null or `err` is not 0. The result is valid only
+ * until the next call: the buffer is reused, because allocation would dominate the cost of a typical short reply.
  */
 export function replyFrame<T>(
   xid: number,
@@ -28,15 +28,15 @@ export function replyFrame<T>(
   writer.int(err);
   if (codec !== null && err === 0) codec.write(writer, body as T);
   writer.intAt(0, writer.length - 4);
-  // A writer that has grown is let go, so that one large reply does not hold its memory for ever.
+  // Replace a buffer that has grown, so that one large reply does not hold its memory forever.
   if (writer.length > SCRATCH_BYTES) scratch = new JuteWriter(SCRATCH_BYTES);
   return writer.finish();
 }
 
-/** KeeperState.SyncConnected: what the server always says. */
+/** The value of KeeperState.SyncConnected, which the server puts in every watch event. */
 const SYNC_CONNECTED = 3;
 
-/** A watch event. @param zxid of the transaction that caused it; -1: none did (NIOServerCnxn.process) */
+/** @param zxid The transaction that triggered the event, or -1 if there is none (NIOServerCnxn.process). */
 export function eventFrame(type: number, path: string, zxid: bigint): Uint8Array {
   const writer = new JuteWriter(HEADER_BYTES + 12 + path.length * 2);
   writer.int(0);

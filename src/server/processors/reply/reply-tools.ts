@@ -1,4 +1,4 @@
-/** What answering has at hand, and how answers look before they become frames. */
+/** The types and helpers that request handlers use to build replies. */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { Acl, Id } from '../../../core/model/acl.ts';
@@ -12,9 +12,9 @@ import type { AccessControl } from '../auth/access-control.ts';
 import type { Request } from '../request.ts';
 
 export interface ReplyOptions {
-  /** exists asks for READ (3.8.4 and later). */
+  /** Whether `exists` requires READ permission, as in ZooKeeper 3.8.4 and later. */
   readonly existsNeedsRead: boolean;
-  /** Watch events go only to those who may READ (3.8.4 and later). */
+  /** Whether watch events require READ permission, as in ZooKeeper 3.8.4 and later. */
   readonly eventsNeedRead: boolean;
   /** The events that setWatches replays also require READ (3.8.7, 3.9.6 and later). */
   readonly replayedEventsNeedRead: boolean;
@@ -29,33 +29,44 @@ export interface ReplyTools {
   readonly tree: TreeReader;
   readonly watches: WatchManagers;
   readonly access: AccessControl;
-  /** Sends events, before the answer that is being made. */
+  /** Sends watch events ahead of the reply that is being built. */
   readonly notify: (events: readonly WatchNotice[]) => void;
 }
 
-/** A request that a connection waits for. */
+/** A read request together with the connection that is waiting for its reply. */
 export interface Asked {
   readonly connection: ConnectionKey;
   readonly request: Request;
 }
 
-/** A body with the codec that writes it; null for a lone header; or an error code. */
+/** A reply before encoding: a body with its codec, null for a reply without a body, or an error code. */
 export type Answer = { readonly codec: Pick<Codec<never>, 'write'>; readonly body: unknown } | null | number;
 
-/** Pairs a body with its codec. */
+/** Pairs a reply body with the codec that encodes it. */
 export function answer<T>(codec: Pick<Codec<T>, 'write'>, body: T): Answer {
   return { codec, body };
 }
 
-/** The request's record. @throws WireError when the bytes are none */
+/**
+ * Decodes the body of a request.
+ *
+ * @throws WireError if the body is malformed.
+ */
 export function bodyOf<T>(codec: Codec<T>, request: Request): T {
   return codec.read(new JuteReader(request.body));
 }
 
-/** Answers the requests of one operation. @throws KeeperError or WireError for those that are refused */
+/**
+ * Handles the requests of one operation.
+ *
+ * @throws KeeperError or WireError to reject the request.
+ */
 export type Reader = (tools: ReplyTools, asked: Asked) => Answer;
 
-/** A reader by the code of its operation, whose row in the table says which records go in and out. */
+/**
+ * Returns an operation's opcode and a handler that decodes the request and encodes the response with the operation's
+ * codecs.
+ */
 export function reader<Req, Res>(
   { code, request, response }: Operation<Req, Res>,
   read: (tools: ReplyTools, body: Req, asked: Asked) => Res,
@@ -69,7 +80,7 @@ export function reader<Req, Res>(
   ];
 }
 
-/** @throws KeeperError NoAuth */
+/** @throws KeeperError (NoAuth) if the ACL does not grant the permission to these identities. */
 export function demand(tools: ReplyTools, acl: readonly Acl[], perm: number, identities: readonly Id[]): void {
   if (!tools.access.allows(acl, perm, identities)) refuse(ErrorCode.NoAuth);
 }

@@ -1,4 +1,4 @@
-/** Requests about watches alone (FinalRequestProcessor), by the codes of their operations. */
+/** The handlers of requests that add, check or remove watches, by opcode (FinalRequestProcessor). */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { WireError } from '../../../core/model/errors.ts';
@@ -17,18 +17,18 @@ import { reader, type Asked, type Reader, type ReplyTools } from './reply-tools.
 
 const TYPES: ReadonlySet<number> = new Set(Object.values(WatcherType));
 
-/** @throws WireError for a type that there is not */
+/** @throws WireError if the watcher type is unknown. */
 function watcherType(type: number): WatcherType {
   if (!TYPES.has(type)) throw new WireError(`watcher type ${type}`);
   return type as WatcherType;
 }
 
-/** @throws KeeperError NoWatcher */
+/** @throws KeeperError (NoWatcher) if the watch was not found. */
 function demandFound(found: boolean): void {
   if (!found) refuse(ErrorCode.NoWatcher);
 }
 
-/** What was missed is sent before the answer. */
+/** Registers a reconnected client's watches again. Events that it missed are sent before the reply. */
 function setAgain(tools: ReplyTools, lists: SetWatchesRequest | SetWatches2Request, { connection }: Asked): void {
   const events = tools.watches.reset(connection, lists.relativeZxid, lists, tools.tree);
   tools.notify(tools.options.replayedEventsNeedRead ? events : events.map((event) => ({ ...event, acl: null })));

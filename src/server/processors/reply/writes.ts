@@ -1,4 +1,4 @@
-/** Answers to writes, made of what applying them gave (FinalRequestProcessor). */
+/** Builds the reply to a write from the result of applying its transaction (FinalRequestProcessor). */
 
 import { invariant } from '../../../core/base/invariant.ts';
 import { Op, OPERATIONS } from '../../../core/wire/operations.ts';
@@ -7,18 +7,18 @@ import type { ApplyResult } from '../../tree/tree-reader.ts';
 import type { Request } from '../request.ts';
 import { answer, bodyOf, type Answer } from './reply-tools.ts';
 
-/** The answer to a write, which may have been refused. */
+/** Returns the reply payload of a write, or its error code if the write was rejected. */
 export function writeAnswer(result: ApplyResult, request: Request): Answer {
   if (result.type === Op.error) return result.err;
   if (result.type === Op.multi) return answer(MultiResponse, multiResults(result.parts, request));
-  // What applying gave has the fields of the record that answers it.
+  // The apply result has the same fields as the operation's response record.
   const response = OPERATIONS.get(result.type)?.response ?? null;
   return response === null ? null : answer(response, result);
 }
 
 /**
- * The log has a plain create for a create2 within a multi, since members before 3.8.2 know no other there: what was
- * asked for says whether the stat is wanted.
+ * Inside a multi, create2 is logged as create for compatibility with members before 3.8.2. So only the original request
+ * shows whether the client wants the stat.
  */
 function multiResults(parts: readonly ApplyResult[], request: Request): MultiResult[] {
   const asked = parts.some(({ type }) => type === Op.create) ? bodyOf(MultiRequest, request) : [];

@@ -1,21 +1,21 @@
 /**
- * How many sessions may begin per moment (BlueThrottle): a bucket of tokens that fills up with time, and, where it is
- * switched on, a chance to be turned away that grows while the bucket is empty and shrinks while it is full.
+ * Limits the rate of new sessions with a token bucket (BlueThrottle). Optionally it also drops connections at random,
+ * with a probability that rises while the bucket is empty and falls while it is full.
  */
 
 import type { Random } from '../../../core/base/random.ts';
 
 export interface ConnectionThrottleOptions {
-  /** The most tokens there may be; 0: nobody is held up. */
+  /** The capacity of the token bucket. 0 disables throttling. */
   readonly tokens: number;
-  /** So many tokens come in each such time. */
+  /** The bucket gains `fillCount` tokens every `fillTimeMs`. */
   readonly fillCount: number;
   readonly fillTimeMs: number;
-  /** The chance changes once in so many ms; -1: there is none. */
+  /** The minimum time between changes of the drop probability. -1 disables random dropping. */
   readonly freezeTimeMs: number;
   readonly dropIncrease: number;
   readonly dropDecrease: number;
-  /** The chance shrinks while at most this share of the tokens is gone. */
+  /** The drop probability decreases while at most this fraction of the tokens is used. */
   readonly decreaseRatio: number;
 }
 
@@ -29,7 +29,7 @@ export class ConnectionThrottle {
   #changedMs: number;
   #dropChance = 0;
 
-  /** @param nowMs on the monotonic clock */
+  /** @param nowMs The current monotonic time. */
   constructor(options: ConnectionThrottleOptions, random: Random, nowMs: number) {
     this.#options = options;
     this.#random = random;
@@ -38,12 +38,16 @@ export class ConnectionThrottle {
     this.#changedMs = nowMs;
   }
 
-  /** From 0 to 1. */
+  /** The current probability, from 0 to 1, of dropping a connection. */
   get dropChance(): number {
     return this.#dropChance;
   }
 
-  /** Whether a session of this weight may begin; takes its tokens. @param nowMs on the monotonic clock */
+  /**
+   * Takes the tokens for a session of the given weight, and returns whether the session may start.
+   *
+   * @param nowMs The current monotonic time.
+   */
   take(need: number, nowMs: number): boolean {
     const { tokens, fillCount, fillTimeMs, freezeTimeMs } = this.#options;
     if (tokens === 0) return true;

@@ -1,4 +1,6 @@
-/** How many bytes of large requests a server takes on at once (ZooKeeperServer.checkRequestSize...). */
+/**
+ * Limits the total size of the large requests that are in progress (the checkRequestSize methods of ZooKeeperServer).
+ */
 
 export class LargeRequests {
   readonly #from: number;
@@ -6,27 +8,31 @@ export class LargeRequests {
   #bytes = 0;
 
   /**
-   * @param from a request above this is large, in bytes; -1: none is
-   * @param max large requests in all, in bytes
+   * @param thresholdBytes The size above which a request counts as large, or -1 if no request does.
+   * @param maxTotalBytes The maximum total size of all large requests in progress.
    */
   constructor(from: number, max: number) {
     this.#from = from;
     this.#max = max;
   }
 
-  /** Whether a request of this length may come in now; asked when its length is known, and nothing else of it. */
+  /**
+   * Returns whether a request of this size can be accepted now. It is called as soon as the frame's length is known.
+   */
   mayCome(bytes: number): boolean {
     return !this.#isLarge(bytes) || this.#bytes + bytes <= this.#max;
   }
 
-  /** A request has come: its bytes count until `done`. @returns false when there are too many */
+  /**
+   * Counts a received request against the limit until `release` is called. Returns false if it would exceed the limit.
+   */
   take(bytes: number): boolean {
     if (!this.mayCome(bytes)) return false;
     if (this.#isLarge(bytes)) this.#bytes += bytes;
     return true;
   }
 
-  /** A request that was taken is answered, or given up. */
+  /** Releases the bytes of a request that has been answered or dropped. */
   done(bytes: number): void {
     if (this.#isLarge(bytes)) this.#bytes -= bytes;
   }

@@ -1,13 +1,15 @@
-/** How many requests a server may have in hand before connections are not read any more (ZooKeeperServer.shouldThrottle). */
+/**
+ * Computes how many outstanding requests a server may have before it stops reading from clients
+ * (ZooKeeperServer.shouldThrottle).
+ */
 
 /**
- * A server's own part of `globalOutstandingLimit`: a leader and its followers have it together
- * (LeaderZooKeeperServer.getGlobalOutstandingLimit, and FollowerZooKeeperServer's), while a server alone and an
- * observer have all of it.
+ * Returns this server's share of `globalOutstandingLimit`. Voting members divide the limit, while a standalone server
+ * and an observer each get all of it (getGlobalOutstandingLimit in LeaderZooKeeperServer and FollowerZooKeeperServer).
  *
- * @param limit what is configured, for all
- * @param voters the voting members of the configuration in force; null for a server that does not share
- * @returns rounded down, so it may be 0: one request at a time
+ * @param limit The configured limit for the whole ensemble.
+ * @param voters The number of voters in the active configuration, or null if this server does not share the limit.
+ * @returns The share, rounded down. A result of 0 allows one request at a time.
  */
 export function outstandingLimit(limit: number, voters: number | null): number {
   return voters === null || voters <= 2 ? limit : Math.floor(limit / (voters - 1));

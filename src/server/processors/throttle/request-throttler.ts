@@ -1,7 +1,7 @@
 /**
- * The stage before all others, where it is switched on (RequestThrottler): lets only so many requests into the stages
- * at one time. Those that wait do so in order; what nobody waits for any more is dropped together with its
- * connection, and what waited too long is turned away in its turn.
+ * An optional first stage that limits how many requests are in the processor pipeline (RequestThrottler). Excess
+ * requests wait in order. A stale request is dropped and its connection is closed, and a request that has waited too
+ * long is rejected.
  */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
@@ -11,19 +11,19 @@ import { Op, type Request } from '../request.ts';
 import type { ServerStats } from '../stats.ts';
 
 export interface RequestThrottlerOptions {
-  /** Requests in the stages at one time; 0: no limit. */
+  /** The maximum number of requests in the processor pipeline, or 0 for no limit. */
   readonly requestsMax: number;
   readonly stallTimeMs: number;
   readonly dropStale: boolean;
   readonly staleByConnection: boolean;
   readonly staleByLatency: boolean;
-  /** A request that waited longer is turned away; 0: none. */
+  /** A request that has waited longer than this is rejected. 0 disables the limit. */
   readonly waitTimeMs: number;
 }
 
-/** Who waits for a request. */
+/** The client connection that is waiting for the reply to a queued request. */
 export interface Waiter {
-  /** Nothing can be answered to it any more. */
+  /** Whether the connection is closing or closed, so that no reply can reach the client. */
   readonly ended: boolean;
   readonly timeoutMs: number;
   /** Closes the connection. */
@@ -33,13 +33,13 @@ export interface Waiter {
 export interface RequestThrottlerParts {
   readonly clock: Clock;
   readonly stats: ServerStats;
-  /** Requests in the stages now. */
+  /** Returns the number of requests that are currently in the processor pipeline. */
   readonly inProcess: () => number;
-  /** Hands a request to the first stage. */
+  /** Passes a request to the first request processor. */
   readonly submit: (request: Request) => void;
-  /** undefined: the connection is gone. */
+  /** Returns the connection with this key, or undefined if it has closed. */
   readonly waiter: (connection: ConnectionKey) => Waiter | undefined;
-  /** A request will not be answered. */
+  /** Called for a request that will never be answered. */
   readonly dropped: (request: Request) => void;
 }
 
@@ -63,12 +63,12 @@ export class RequestThrottler {
     this.#parts = parts;
   }
 
-  /** Requests that wait to be let in. */
+  /** The number of requests that are waiting to enter the pipeline. */
   get size(): number {
     return this.#waiting.length - this.#next;
   }
 
-  /** A request has come. */
+  /** Submits a request, or queues it if the pipeline is full. */
   submit(request: Request): void {
     if (this.#options.requestsMax === 0) {
       this.#parts.submit(request);
@@ -78,7 +78,7 @@ export class RequestThrottler {
     this.drain();
   }
 
-  /** Lets in as many as there is room for; to be called when requests have left the stages. */
+  /** Submits as many queued requests as the limit allows. Call it whenever requests have left the pipeline. */
   drain(): void {
     if (this.#draining) return;
     this.#draining = true;
@@ -95,13 +95,13 @@ export class RequestThrottler {
     }
   }
 
-  /** Forgets its timer. */
+  /** Cancels the retry timer. */
   stop(): void {
     this.#timer?.();
     this.#timer = null;
   }
 
-  /** @returns false when the first of those that wait has to go on waiting */
+  /** @returns False if the first queued request has to keep waiting. */
   #step(): boolean {
     const { request, sinceMs } = this.#waiting[this.#next] as Waiting;
     const { clock, stats } = this.#parts;
@@ -119,7 +119,7 @@ export class RequestThrottler {
     return true;
   }
 
-  /** What was taken is not held on to; those before it are forgotten from time to time. */
+  /** Removes the first request, and occasionally compacts the array to release the processed entries. */
   #take(): void {
     this.#next++;
     if (this.#next * 2 < this.#waiting.length) return;
@@ -136,7 +136,7 @@ export class RequestThrottler {
     });
   }
 
-  /** A session's end has to be brought about whoever is gone. */
+  /** closeSession is never stale, because it must run even if its connection has closed. */
   #isStale({ connection, type }: Request, waitedMs: number): boolean {
     if (connection === null || type === Op.closeSession) return false;
     const waiter = this.#parts.waiter(connection);
@@ -144,7 +144,7 @@ export class RequestThrottler {
     return this.#options.staleByLatency && waiter !== undefined && waitedMs > waiter.timeoutMs;
   }
 
-  /** What its connection asked later must not be done either: a client's requests are done in order or not at all. */
+  /** Also drops the connection's later requests, because a client's requests must run in order without gaps. */
   #drop(request: Request): void {
     this.#parts.stats.count('stale_requests_dropped');
     this.#parts.dropped(request);
@@ -162,7 +162,7 @@ export class RequestThrottler {
     return connection !== null && waitTimeMs > 0 && waitedMs > waitTimeMs && !NEVER_TURNED_AWAY.has(type);
   }
 
-  /** It goes through the stages as a read that nobody decides on, so that its answer keeps its place. */
+  /** The rejected request passes through the pipeline like a read, so that its error reply stays in order. */
   #turnedAway(request: Request): Request {
     this.#parts.stats.count('throttled_ops');
     return { ...request, type: Op.notification, refusal: ErrorCode.ThrottledOp };

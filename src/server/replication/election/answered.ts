@@ -1,25 +1,25 @@
 /**
- * What servers without a vote were answered. Each of their messages is answered at once, and one that looks for a leader
- * in a later round answers every answer: two of Apache's servers go on like that, as fast as they can, until a leader is
- * found. Here the same is not said again before the time in which it would be repeated anyway.
+ * Limits election replies to non-voting servers. Every message from a non-voter gets an immediate reply, and a
+ * non-voter that is LOOKING in a later round replies to each reply. Two Apache servers loop like this at full speed
+ * until a leader is found. Here an identical reply is sent at most once per notification interval.
  */
 
-/** Ids are the callers' own word, so that there may be any number of them. */
+/** The map is bounded because peers state their own ids, so there can be any number of them. */
 const REMEMBERED_MAX = 64;
 
 export class Answered {
   readonly #intervalMs: number;
   readonly #last = new Map<bigint, { readonly words: string; readonly atMs: number }>();
 
-  /** @param intervalMs fastleader.minNotificationInterval */
+  /** @param intervalMs The value of fastleader.minNotificationInterval. */
   constructor(intervalMs: number) {
     this.#intervalMs = intervalMs;
   }
 
   /**
-   * Whether a server is to be answered now; then that is remembered.
+   * Returns whether to reply to the server now, and records the reply if so.
    *
-   * @param words all that question and answer say
+   * @param fingerprint Identifies the contents of the notification and of the reply.
    */
   isDue(sid: bigint, words: string, nowMs: number): boolean {
     const last = this.#last.get(sid);

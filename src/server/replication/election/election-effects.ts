@@ -1,31 +1,36 @@
-/** What an election wants done, and what it ends with. */
+/** The effects and the outcome of the leader election algorithm. */
 
 import type { Membership } from '../quorum/membership.ts';
 import type { Vote } from './vote.ts';
 
 export interface Outcome {
-  /** STATE.following, STATE.leading or STATE.observing. */
+  /** This server's new state: PEER_STATE.following, PEER_STATE.leading or PEER_STATE.observing. */
   readonly state: number;
   readonly vote: Vote;
-  /** Who had cast this vote. */
+  /** The servers that cast the winning vote. */
   readonly supporters: ReadonlySet<bigint>;
 }
 
 export interface ElectionEffects {
-  /** The address may be a server that is no member but is connected. */
+  /** The notifications to send. A recipient may be a connected server that is not a member. */
   readonly send: readonly { readonly sid: bigint; readonly payload: Uint8Array }[];
-  /** Nothing got through: try to connect to everybody. */
+  /** Whether to connect to all servers, because no notification has been delivered. */
   readonly connectAll: boolean;
-  /** A configuration that is newer than this server's: to be written to disk, and in force from now on. */
+  /** A newer configuration that this server has adopted. The host must write it to disk. */
   readonly adopted: Membership | null;
   readonly outcome: Outcome | null;
-  /** Servers that look for a leader while this one does not: a leader that still gathers its quorum wants to know. */
+  /**
+   * The servers that are LOOKING while this server is not. A leader that is still gathering its quorum needs to know
+   * this.
+   */
   readonly looking: readonly bigint[];
-  /** Those of them that have turned to a better candidate within the round in which this one decided. */
+  /**
+   * The LOOKING servers that have switched to a better candidate in the round that this server has already finished.
+   */
   readonly turned: readonly bigint[];
 }
 
-/** Effects that are being gathered. */
+/** The effects of one step while they are being collected. */
 export interface MutableEffects {
   send: { sid: bigint; payload: Uint8Array }[];
   connectAll: boolean;

@@ -1,7 +1,6 @@
 /**
- * One server's part in elections: the connections and the algorithm as one machine. In: what the network did, time,
- * what this server has. Out: what the network shall do, and the outcome. Must hold: the carrier calls `tick` when
- * `deadlineMs` has come.
+ * Combines the election algorithm and its connection manager into one state machine. It turns network events and timer
+ * ticks into network effects and an outcome. The host must send a `tick` when `deadlineMs` is reached.
  */
 
 import type { EventSink } from '../../../core/model/server-events.ts';
@@ -19,11 +18,11 @@ import { ElectionTap } from './election-tap.ts';
 export interface ElectionPeerOptions extends ElectionOptions {
   readonly events?: EventSink | undefined;
   readonly ownAddresses: readonly Endpoint[];
-  /** cnxTimeout, 5000. */
+  /** The timeout for connecting to another member (cnxTimeout, 5000 by default). */
   readonly connectTimeoutMs: number;
-  /** syncLimit ticks. */
+  /** The time allowed for the initial message of an incoming connection. It defaults to syncLimit ticks. */
   readonly greetingTimeoutMs: number;
-  /** Absent when servers need not prove who they are. */
+  /** The authenticator, which is absent if members do not authenticate each other. */
   readonly auth?: PeerAuth | undefined;
 }
 
@@ -32,12 +31,12 @@ export type ElectionInput =
 
 export interface PeerEffects {
   readonly network: readonly NetworkEffect[];
-  /** To be written to disk before anything is sent. */
+  /** A newly adopted configuration, which must be written to disk before any message is sent. */
   readonly adopted: Membership | null;
   readonly outcome: Outcome | null;
-  /** Servers that look for a leader while this one does not. */
+  /** The servers that are LOOKING while this server is not. */
   readonly looking: readonly bigint[];
-  /** Those of them that have turned to a better candidate. */
+  /** The LOOKING servers that have switched to a better candidate. */
   readonly turned: readonly bigint[];
 }
 
@@ -85,7 +84,7 @@ export class ElectionPeer {
     return this.#election.memberships;
   }
 
-  /** When a `tick` is due; null for never. */
+  /** The time at which the next `tick` is due, or null if none is needed. */
   get deadlineMs(): number | null {
     const a = this.#election.deadlineMs;
     const b = this.#connections.deadlineMs;

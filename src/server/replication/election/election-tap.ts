@@ -1,4 +1,7 @@
-/** Events out of an election: notifications, each change of this server's vote with its reason, and the outcome. It only reads. */
+/**
+ * Emits trace events for an election: notifications, each change of this server's vote with its reason, and the
+ * outcome. It never changes the election's state.
+ */
 
 import type { EventSink, VotedFor } from '../../../core/model/server-events.ts';
 import { formatId } from '../../../core/model/zxid.ts';
@@ -30,7 +33,7 @@ export class ElectionTap {
   notification(kind: 'sent' | 'received', peer: bigint, payload: Uint8Array): void {
     try {
       const { leader, round, state } = decodeNotification(payload);
-      // To and from an observer, one that looks repeats what it decided or heard last, which is no vote.
+      // A LOOKING notification to or from an observer only repeats the last known result, so it is not a vote.
       const repeats = state === STATE.looking && [peer, this.#sid].some((sid) => this.#voters?.has(sid) === false);
       const named = leader < 0n || repeats ? {} : { leader: Number(leader) };
       this.#tell({
@@ -42,12 +45,12 @@ export class ElectionTap {
         settled: state !== STATE.looking,
       });
     } catch (error) {
-      // The election logs it.
+      // Ignore a malformed notification here, because the election itself logs it.
       if (!(error instanceof QuorumWireError)) throw error;
     }
   }
 
-  /** After each step of the election. */
+  /** Call this after every step of the election. */
   step({ proposal, round, memberships }: FastLeaderElection, { send, outcome }: ElectionEffects): void {
     this.#voters = votersOf(memberships);
     if (proposal !== this.#last?.proposal) this.#voted(proposal, round);
@@ -61,7 +64,8 @@ export class ElectionTap {
   }
 
   #voted(proposal: Candidate, round: bigint): void {
-    // In a new round a vote is weighed against this server itself, else against its vote so far.
+    // In a new round, the vote is compared with this server as a candidate. Otherwise it is compared with the previous
+    // vote.
     const over = this.#last?.round === round ? this.#last.proposal : this.#own;
     this.#last = { proposal, round };
     const vote = { kind: 'vote', ...votedFor(proposal), round: Number(round) } as const;

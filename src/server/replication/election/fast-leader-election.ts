@@ -1,7 +1,7 @@
 /**
- * Fast leader election (FastLeaderElection of Apache). In: notifications, time, what this server has.
- * Out: notifications to send, and in the end which server leads. Must hold: as long as this server looks for a leader
- * its vote never falls behind what it has itself, and it ends only with a quorum of every configuration in force.
+ * Implements Apache's FastLeaderElection as a pure state machine. While this server is LOOKING, it never votes for a
+ * candidate whose history is behind its own. An election ends only with a quorum in both the active and any pending
+ * configuration.
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
@@ -17,12 +17,12 @@ import { isGreater, tallyVotes, toVote, type Candidate, type Vote } from './vote
 export interface ElectionOptions {
   readonly sid: bigint;
   readonly memberships: Memberships;
-  /** reconfigEnabled: a newer configuration in a notification is adopted. */
+  /** Whether a newer configuration in a notification is adopted (reconfigEnabled). */
   readonly reconfigEnabled: boolean;
   readonly multiAddress?: boolean;
-  /** How long to wait for a better vote when a quorum agrees. 200. */
+  /** How long to wait for a better vote after a quorum has agreed. The default is 200. */
   readonly finalizeWaitMs: number;
-  /** fastleader.minNotificationInterval, 200, and maxNotificationInterval, 60000. */
+  /** The values of fastleader.minNotificationInterval (default 200) and maxNotificationInterval (default 60000). */
   readonly minIntervalMs: number;
   readonly maxIntervalMs: number;
   readonly logger: Logger;
@@ -30,15 +30,15 @@ export interface ElectionOptions {
 
 export const ELECTION_DEFAULTS = { finalizeWaitMs: 200, minIntervalMs: 200, maxIntervalMs: 60_000 } as const;
 
-/** What this server has on its disk when it begins to look. */
+/** The last zxid and the current epoch that this server has on disk when an election starts. */
 export interface Standing {
   readonly lastZxid: bigint;
   readonly currentEpoch: bigint;
 }
 
 /**
- * When all who vote agree, followers wait so long for those who have settled meanwhile to say so (what they had said
- * before is delivered first to one that comes late), and for the leader to listen.
+ * After a unanimous vote, followers wait this long. That lets the leader start listening, and lets servers that have
+ * already decided report it, because a late joiner receives their older notifications first.
  */
 const EVERYBODY_WAIT_MS = 30;
 const MIN_LONG = -0x8000_0000_0000_0000n;
@@ -51,7 +51,7 @@ interface Looking {
   readonly outOfElection: Map<bigint, Vote>;
   intervalMs: number;
   deadlineMs: number;
-  /** Who agrees, while the last wait for a better vote runs. */
+  /** The servers that agree, set during the final wait for a better vote. */
   agreed: ReadonlySet<bigint> | null;
 }
 
@@ -79,12 +79,12 @@ export class FastLeaderElection {
     return this.#state;
   }
 
-  /** The round of this server (logical clock). */
+  /** This server's election round (Apache's logical clock). */
   get round(): bigint {
     return this.#round;
   }
 
-  /** What was decided last; before the first election, this server itself. */
+  /** The result of the last election. Before the first election, it is a vote for this server. */
   get vote(): Vote {
     return this.#vote;
   }
@@ -97,12 +97,12 @@ export class FastLeaderElection {
     return this.#memberships;
   }
 
-  /** When `tick` must be called; null while no election is on. */
+  /** The time at which `tick` must be called, or null if no election is running. */
   get deadlineMs(): number | null {
     return this.#looking?.deadlineMs ?? null;
   }
 
-  /** Begins an election (lookForLeader). */
+  /** Starts an election. */
   look(standing: Standing, nowMs: number): ElectionEffects {
     if (this.#vote.round === NO_ROUND) {
       this.#vote = { ...this.#vote, zxid: standing.lastZxid, peerEpoch: standing.currentEpoch };
@@ -111,7 +111,7 @@ export class FastLeaderElection {
     return this.#drain(nowMs);
   }
 
-  /** A message came (WorkerReceiver, then the loop of lookForLeader). */
+  /** Processes a notification (Apache's WorkerReceiver, followed by the loop in lookForLeader). */
   receive(sid: bigint, payload: Uint8Array, nowMs: number): ElectionEffects {
     const message = this.#decode(sid, payload);
     if (message !== null) this.#heard(sid, message, nowMs);
@@ -119,9 +119,9 @@ export class FastLeaderElection {
   }
 
   /**
-   * Time has passed.
+   * Ends the final wait, or resends notifications with backoff, once the deadline has passed.
    *
-   * @param delivered QuorumCnxManager.haveDelivered
+   * @param delivered The value of QuorumCnxManager.haveDelivered.
    */
   tick(delivered: boolean, nowMs: number): ElectionEffects {
     const looking = this.#looking;
@@ -137,17 +137,17 @@ export class FastLeaderElection {
     return this.#drain(nowMs);
   }
 
-  /** A reconfiguration was proposed or committed. */
+  /** Updates the configurations after a reconfiguration has been proposed or committed. */
   setMemberships(memberships: Memberships): void {
     this.#memberships = memberships;
   }
 
-  /** The epoch that the leader made is the one that latecomers shall hear (QuorumPeer.updateElectionVote). */
+  /** Updates the vote so that servers that join later learn the leader's new epoch (QuorumPeer.updateElectionVote). */
   setEpoch(epoch: bigint): void {
     this.#vote = { ...this.#vote, peerEpoch: epoch };
   }
 
-  /** Takes a part without an election, as a reconfiguration with a designated leader does (updateServerState). */
+  /** Assumes a role without an election, after a reconfiguration has designated the leader (updateServerState). */
   assume(state: number, leader: bigint, zxid: bigint): void {
     this.#looking = null;
     this.#state = state;
@@ -209,9 +209,9 @@ export class FastLeaderElection {
     this.#consider(sid, message, this.#looking, nowMs);
   }
 
-  /** @returns whether the election began anew because of it */
+  /** Adopts a newer configuration from the notification, and returns whether that restarted the election. */
   #adoptsConfigOf(sid: bigint, { config }: Notification, nowMs: number): boolean {
-    // Nearly always it is word for word one's own.
+    // Fast path: the text is almost always identical to this server's own configuration.
     if (config === null || config === this.#configText()) return false;
     const { logger, reconfigEnabled } = this.#options;
     const received = readAgreed(config);
@@ -251,7 +251,7 @@ export class FastLeaderElection {
     else if (message.state !== STATE.observing) this.#considerSettled(sid, message, looking);
   }
 
-  /** The sender looks for a leader as well. */
+  /** Handles a notification from a server that is also LOOKING. */
   #considerLooking(sid: bigint, message: Notification, looking: Looking, nowMs: number): void {
     const own = this.#ownCandidate(looking.standing);
     if (own.zxid === NO_ZXID || message.zxid === NO_ZXID || (message.round < this.#round && !this.#undecided)) return;
@@ -267,7 +267,7 @@ export class FastLeaderElection {
     this.#count(sid, message, looking, nowMs);
   }
 
-  /** Who begins just now may have taken what this server said before for news of the old epoch: it is told once more. */
+  /** A server that has just started LOOKING may have ignored this server's earlier vote, so send it again. */
   #correct(sid: bigint, message: Notification, looking: Looking): void {
     if (!looking.received.has(sid) && this.#isBetter(this.#proposal, message))
       this.#answer(sid, this.#proposal, this.#round);
@@ -279,14 +279,14 @@ export class FastLeaderElection {
     const tracker = tallyVotes(this.#memberships, looking.received, mine);
     if (!tracker.hasAllQuorums()) return;
     looking.agreed = tracker.agreed;
-    // Nobody is left whose vote could be better. Apache waits all the same; the wait is for speed alone, as a leader is
-    // one only when a quorum has followed it.
+    // No better vote can follow a unanimous one. Apache waits anyway, but that wait is only an optimization, because a
+    // leader still needs a quorum of followers.
     const everybody = [...votersOf(this.#memberships)].every((voter) => tracker.agreed.has(voter));
     looking.deadlineMs = nowMs + (everybody ? EVERYBODY_WAIT_MS : this.#options.finalizeWaitMs);
     if (everybody && mine.leader === this.#options.sid) this.#decide(mine, tracker.agreed);
   }
 
-  /** The sender follows or leads: join, if a quorum and the leader itself say so. */
+  /** Handles a sender that is following or leading. Joins its leader if a quorum and that leader confirm it. */
   #considerSettled(sid: bigint, message: Notification, looking: Looking): void {
     const vote = toVote(message, message);
     if (message.round === this.#round) {
@@ -304,7 +304,7 @@ export class FastLeaderElection {
     this.#decide(vote, tracker.agreed);
   }
 
-  /** Nobody else can know that a leader has crashed, so its own word is needed (checkLeader). */
+  /** Requires confirmation from the leader itself, because the other servers cannot know whether it has crashed. */
   #leads(votes: ReadonlyMap<bigint, Vote>, { leader, round }: Notification): boolean {
     if (leader === this.#options.sid) return this.#mayLead && round === this.#round;
     return votes.get(leader)?.state === STATE.leading;
@@ -336,7 +336,7 @@ export class FastLeaderElection {
     else this.#effects.send.push({ sid, payload: encodeNotification(message) });
   }
 
-  /** A server hears its own votes as it hears those of others. */
+  /** Processes the notifications that this server has sent to itself, like those from any other server. */
   #drain(nowMs: number): ElectionEffects {
     for (let message = this.#toSelf.shift(); message !== undefined; message = this.#toSelf.shift()) {
       this.#heard(this.#options.sid, message, nowMs);
@@ -348,7 +348,7 @@ export class FastLeaderElection {
     return this.#memberships.current.verifier.weightOf(a.leader) !== 0n && isGreater(a, b);
   }
 
-  /** A server that is no participant, or may not lead, has no vote of its own: everybody's is better. */
+  /** A server that is not a voter or cannot lead proposes the lowest possible candidate, so any other vote wins. */
   #ownCandidate({ lastZxid, currentEpoch }: Standing): Candidate {
     return this.#mayLead
       ? { leader: this.#options.sid, zxid: lastZxid, peerEpoch: currentEpoch }
@@ -362,8 +362,8 @@ export class FastLeaderElection {
   }
 
   /**
-   * A server that may not propose itself, and has heard of nobody: it goes back to the round of those who vote. They do
-   * not follow it into its own, and one of them may need its vote for a configuration that is being introduced.
+   * True if this server cannot propose itself and has seen no candidate. It then falls back to the voters' round,
+   * because they will not advance to its round and may need its vote for a pending configuration.
    */
   get #undecided(): boolean {
     return this.#proposal.leader === MIN_LONG;

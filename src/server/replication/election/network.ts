@@ -1,35 +1,36 @@
 /**
- * The election network as the machines of this folder see it: connections by number, bytes in and out. platform/
- * carries it on Node's sockets, test/sim on a simulated network. Must hold: the carrier numbers every connection anew.
+ * The election network as the state machines see it: numbered connections that carry bytes. The platform layer
+ * implements it with Node's sockets, and the simulator with a simulated network. A connection number must never be
+ * reused.
  */
 
 import type { Endpoint } from '../quorum/server-spec.ts';
 
 export type ElectionLink = number;
 
-/** What happens on the network. */
+/** An event on the election network. */
 export type NetworkInput =
   | { readonly kind: 'accepted'; readonly link: ElectionLink }
-  /** The connection that was asked for stands. */
+  /** A requested connection has been established. */
   | { readonly kind: 'connected'; readonly sid: bigint; readonly link: ElectionLink }
-  /** The reason names the address, for a person; without one it is told to nobody. */
+  /** `reason` is a readable message that includes the address. A failure without a reason is not logged. */
   | { readonly kind: 'connectFailed'; readonly sid: bigint; readonly reason?: string }
   | { readonly kind: 'data'; readonly link: ElectionLink; readonly bytes: Uint8Array }
-  /** Everything written to the connection has been handed to the system. */
+  /** All data written to the connection has been passed to the operating system. */
   | { readonly kind: 'flushed'; readonly link: ElectionLink }
-  /** Ended by the other side or by the network, not by a `close` of ours. */
+  /** The peer or the network has closed the connection. This event does not follow a `close` effect. */
   | { readonly kind: 'closed'; readonly link: ElectionLink };
 
-/** What is to be done on the network, in order. */
+/** An action for the election network. Actions must be performed in order. */
 export type NetworkEffect =
-  /** Try the addresses in order, each for up to timeoutMs; answer with connected or connectFailed. */
+  /** Tries the addresses in order, each for up to timeoutMs, and then reports `connected` or `connectFailed`. */
   | {
       readonly kind: 'connect';
       readonly sid: bigint;
       readonly addresses: readonly Endpoint[];
       readonly timeoutMs: number;
     }
-  /** Answer with flushed. */
+  /** Writes the bytes and then reports `flushed`. */
   | { readonly kind: 'write'; readonly link: ElectionLink; readonly bytes: Uint8Array }
-  /** Send what was written, then close. Nothing is to be told of this connection any more. */
+  /** Flushes the pending output and closes the connection. No further events may be reported for it. */
   | { readonly kind: 'close'; readonly link: ElectionLink };

@@ -1,7 +1,6 @@
 /**
- * The connections of an election (QuorumCnxManager): one for each pair of servers, opened by the one with
- * the larger id. In: messages to send, and what the network does. Out: what the network shall do, and messages that
- * came. Must hold: never more than one message waits for a server, and it is the newest.
+ * Manages the election connections (QuorumCnxManager). Each pair of servers shares one connection, which the server
+ * with the larger id opens. At most one message is queued per server, and a newer message replaces it.
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
@@ -15,17 +14,17 @@ import { UnreachedMembers } from './unreached-members.ts';
 
 export interface QuorumCnxManagerOptions {
   readonly sid: bigint;
-  /** Where other servers reach the election port of this one, as it greets them. */
+  /** The addresses of this server's election port, which it announces in its initial message. */
   readonly ownAddresses: readonly Endpoint[];
-  /** multiAddress.enabled: greetings tell all addresses. */
+  /** Whether the initial message lists all of this server's addresses (multiAddress.enabled). */
   readonly multiAddress: boolean;
-  /** The election addresses of a member, in the order to be tried; none when it is no member. */
+  /** Returns a member's election addresses in the order in which to try them. The result is empty for a non-member. */
   readonly addressesOf: (sid: bigint) => readonly Endpoint[];
-  /** How long one attempt may take (cnxTimeout). */
+  /** The timeout of one connection attempt (cnxTimeout). */
   readonly connectTimeoutMs: number;
-  /** How long a caller may take to greet: syncLimit ticks. */
+  /** The time allowed for the initial message of an incoming connection. It defaults to syncLimit ticks. */
   readonly greetingTimeoutMs: number;
-  /** How servers prove who they are behind the greeting; absent when they need not. */
+  /** The authentication that follows the initial message. It is absent if members do not authenticate each other. */
   readonly auth?: PeerAuth | undefined;
   readonly logger: Logger;
 }
@@ -35,9 +34,9 @@ export interface QuorumCnxEffects {
   readonly delivered: readonly { readonly sid: bigint; readonly payload: Uint8Array }[];
 }
 
-/** How many callers may be silent, and how many strangers may stay connected, at once. */
+/** This limit applies separately to unidentified connections and to connected non-members. */
 export const STRANGERS_MAX = 64;
-/** QuorumPeer.OBSERVER_ID: a caller that has no id of its own. */
+/** The id that a server without an id of its own sends (QuorumPeer.OBSERVER_ID). */
 const NO_ID = 0x7fff_ffff_ffff_ffffn;
 
 interface Caller {
@@ -45,7 +44,7 @@ interface Caller {
   readonly deadlineMs: number;
 }
 
-/** Somebody who has greeted, or was greeted, and of whom it is not known yet whether it is who it says. */
+/** A connection that has completed the initial message but has not been authenticated yet. */
 interface Proving {
   readonly sid: bigint;
   readonly exchange: AuthExchange;
@@ -57,7 +56,7 @@ interface Peer {
   readonly sid: bigint;
   readonly link: ElectionLink;
   readonly frames: ElectionFrameDecoder;
-  /** Something is being written. */
+  /** Whether a write is in progress. */
   busy: boolean;
 }
 
@@ -68,7 +67,7 @@ export class QuorumCnxManager {
   readonly #byLink = new Map<ElectionLink, Peer>();
   readonly #bySid = new Map<bigint, Peer>();
   readonly #connecting = new Set<bigint>();
-  /** The one message that waits for each server that was ever spoken to; null when it has gone. */
+  /** The queued message for each server that has ever been addressed, or null if that message has been sent. */
   readonly #waiting = new Map<bigint, Uint8Array | null>();
   readonly #lastSent = new Map<bigint, Uint8Array>();
   readonly #unreached: UnreachedMembers;
@@ -81,7 +80,10 @@ export class QuorumCnxManager {
     this.#unreached = new UnreachedMembers(options.logger);
   }
 
-  /** True when nothing waits for at least one server (haveDelivered): the messages so far may have been lost. */
+  /**
+   * Whether the queue of at least one server is empty (haveDelivered). The messages sent so far may still have been
+   * lost.
+   */
   get haveDelivered(): boolean {
     for (const message of this.#waiting.values()) if (message === null) return true;
     return false;
@@ -91,7 +93,7 @@ export class QuorumCnxManager {
     return this.#bySid.has(sid);
   }
 
-  /** When `tick` must be called at the latest; null for never. */
+  /** The latest time at which `tick` must be called, or null if no tick is needed. */
   get deadlineMs(): number | null {
     let first: number | null = null;
     for (const { deadlineMs } of [...this.#callers.values(), ...this.#proving.values()])
@@ -99,7 +101,7 @@ export class QuorumCnxManager {
     return first;
   }
 
-  /** Puts a message in place of the one that waits, and connects if need be (toSend). */
+  /** Queues a message in place of any waiting one, and connects to the server if necessary (toSend). */
   send(sid: bigint, payload: Uint8Array): QuorumCnxEffects {
     this.#waiting.set(sid, payload);
     const peer = this.#bySid.get(sid);
@@ -108,13 +110,13 @@ export class QuorumCnxManager {
     return this.#take();
   }
 
-  /** Connects to every server that was ever spoken to and is not connected (connectAll). */
+  /** Connects to every server that has ever been addressed and is not connected (connectAll). */
   connectAll(): QuorumCnxEffects {
     for (const sid of this.#waiting.keys()) this.#connect(sid, this.#options.addressesOf(sid));
     return this.#take();
   }
 
-  /** What the network did. */
+  /** Processes a network event. */
   step(input: NetworkInput, nowMs: number): QuorumCnxEffects {
     switch (input.kind) {
       case 'accepted':
@@ -148,7 +150,7 @@ export class QuorumCnxManager {
     return this.#take();
   }
 
-  /** Drops callers that have not greeted in time, and those who have not proved who they are. */
+  /** Closes the connections that have not identified themselves or authenticated in time. */
   tick(nowMs: number): QuorumCnxEffects {
     for (const [link, { deadlineMs }] of this.#proving) {
       if (deadlineMs <= nowMs) this.#giveUp(link, 'it took too long');
@@ -162,7 +164,7 @@ export class QuorumCnxManager {
   #accepted(link: ElectionLink, nowMs: number): void {
     this.#callers.set(link, { reader: new GreetingReader(), deadlineMs: nowMs + this.#options.greetingTimeoutMs });
     if (this.#callers.size + this.#proving.size <= STRANGERS_MAX) return;
-    // A member greets at once: the one that has been silent for the longest is none.
+    // A real member sends its initial message immediately, so drop the connection that has been silent the longest.
     const [oldest = link] = this.#callers.keys();
     this.#refuse(oldest, 'too many callers have not said who they are');
   }
@@ -179,7 +181,10 @@ export class QuorumCnxManager {
     this.#called(sid, link, true);
   }
 
-  /** The larger id keeps the connection that it opened: the smaller one only asks to be called. */
+  /**
+   * Only the server with the larger id keeps its outgoing connection. The smaller one connects just to prompt a call
+   * back.
+   */
   #called(sid: bigint, link: ElectionLink, busy: boolean): void {
     this.#connecting.delete(sid);
     if (sid > this.#options.sid) this.#network.push({ kind: 'close', link });
@@ -239,7 +244,7 @@ export class QuorumCnxManager {
     if (proving !== undefined) this.#proved(link, proving.exchange.giveUp(reason));
   }
 
-  /** A caller is who it says, as far as that is asked for. */
+  /** Handles an incoming connection that has been identified and, if required, authenticated. */
   #caller(link: ElectionLink, sid: bigint, addresses: readonly Endpoint[]): void {
     const { sid: own, logger, addressesOf } = this.#options;
     if (sid === own) {
@@ -255,7 +260,7 @@ export class QuorumCnxManager {
       this.#adopt(sid, link, false);
       return;
     }
-    // It may have lost the connection that this server believes to have, so that one goes as well.
+    // The peer may have lost the connection that this server still holds, so close that one too.
     const before = this.#bySid.get(sid);
     if (before !== undefined) this.#close(before);
     this.#network.push({ kind: 'close', link });
@@ -274,7 +279,11 @@ export class QuorumCnxManager {
     for (const payload of peer.frames.push(bytes)) this.#delivered.push({ sid: peer.sid, payload });
   }
 
-  /** Takes a connection as the one to this server. @param busy the greeting is still being written */
+  /**
+   * Makes this link the connection to the server.
+   *
+   * @param busy Whether the initial message is still being written.
+   */
   #adopt(sid: bigint, link: ElectionLink, busy: boolean): void {
     const before = this.#bySid.get(sid);
     if (before !== undefined) this.#close(before);
@@ -282,7 +291,7 @@ export class QuorumCnxManager {
     const peer: Peer = { sid, link, frames: new ElectionFrameDecoder(), busy };
     this.#byLink.set(link, peer);
     this.#bySid.set(sid, peer);
-    // What was sent last may have been lost with the connection before: it is said again unless something newer waits.
+    // The last message may have been lost with the previous connection, so resend it unless a newer one is queued.
     const waiting = this.#waiting.get(sid) ?? null;
     this.#waiting.set(sid, waiting ?? this.#lastSent.get(sid) ?? null);
     this.#pump(peer);
@@ -328,7 +337,7 @@ export class QuorumCnxManager {
     this.#forgetStranger(peer.sid);
   }
 
-  /** Of members something is kept for their next connection, of strangers nothing. */
+  /** Discards the messages of a disconnected non-member. A member's messages are kept for its next connection. */
   #forgetStranger(sid: bigint): void {
     if (!this.#isStranger(sid) || this.#bySid.has(sid)) return;
     this.#waiting.delete(sid);

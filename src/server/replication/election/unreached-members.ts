@@ -1,13 +1,13 @@
 /**
- * Says which members cannot be called, once that has gone on for a while: a wrong name or port in a `server.N` line, a
- * firewall, or a machine that is off. Must hold: members that start one after the other, or are restarted, fill no log.
+ * Warns about members that have been unreachable for some time, for example because of a wrong `server.N` line, a
+ * firewall or a stopped machine. The delay keeps staggered starts and restarts from filling the log.
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
 
 const WARN_AFTER_MS = 10_000;
 const AGAIN_AFTER_MS = 60_000;
-/** Nobody calls while there is a leader: a failure after such a time has nothing to do with those before. */
+/** Members do not connect while there is a leader, so a failure after this long a gap is unrelated to earlier ones. */
 const FORGET_AFTER_MS = 150_000;
 
 interface Trouble {
@@ -24,7 +24,12 @@ export class UnreachedMembers {
     this.#logger = logger;
   }
 
-  /** A call to a member failed. @param reason with the address, for a person @param nowMs of a clock that never goes back */
+  /**
+   * Records a failed attempt to connect to a member.
+   *
+   * @param reason A readable message that includes the address.
+   * @param nowMs The current monotonic time.
+   */
   failed(sid: bigint, reason: string, nowMs: number): void {
     const before = this.#troubles.get(sid);
     const trouble =
@@ -46,7 +51,7 @@ export class UnreachedMembers {
     });
   }
 
-  /** There is a connection to it. */
+  /** Clears the member's failures, because a connection to it has been established. */
   reached(sid: bigint): void {
     this.#troubles.delete(sid);
   }

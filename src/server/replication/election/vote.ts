@@ -1,10 +1,10 @@
-/** Votes: their order, when two are the same, and how they are counted (Vote, FastLeaderElection.totalOrderPredicate). */
+/** Compares and counts election votes (Vote, FastLeaderElection.totalOrderPredicate). */
 
 import { STATE, type Notification } from '../../../core/wire/quorum/notification.ts';
 import { VoteTracker } from '../quorum/vote-tracker.ts';
 import type { Memberships } from './memberships.ts';
 
-/** Which server shall lead, and what it has. */
+/** A proposed leader, with its last zxid and its epoch. */
 export interface Candidate {
   readonly leader: bigint;
   readonly zxid: bigint;
@@ -13,13 +13,13 @@ export interface Candidate {
 
 export interface Vote extends Candidate {
   readonly round: bigint;
-  /** The state of who cast it, one of STATE. */
+  /** The state of the server that cast the vote, as a PEER_STATE value. */
   readonly state: number;
-  /** The version of the message that it came in; 0 where that does not count. */
+  /** The format version of the notification that carried the vote, or 0 if the version is irrelevant. */
   readonly version: number;
 }
 
-/** Epoch, then transaction, then id: the greater wins. */
+/** Compares two candidates by epoch, then by zxid, then by server id. The greater value wins. */
 export function isGreater(a: Candidate, b: Candidate): boolean {
   if (a.peerEpoch !== b.peerEpoch) return a.peerEpoch > b.peerEpoch;
   if (a.zxid !== b.zxid) return a.zxid > b.zxid;
@@ -27,9 +27,9 @@ export function isGreater(a: Candidate, b: Candidate): boolean {
 }
 
 /**
- * Whether two votes count as one. Within an election everything counts; outside only leader and epoch, since servers
- * that follow may remember other transactions and rounds (ZOOKEEPER-1805); and between a server that tells its
- * version and one that does not only the leader (ZOOKEEPER-1732).
+ * Returns whether two votes are equal. During an election, all fields must match. Afterwards only the leader and epoch
+ * must match, because followers may remember different zxids and rounds (ZOOKEEPER-1805). If just one vote has a
+ * version, only the leader is compared (ZOOKEEPER-1732).
  */
 export function sameVote(a: Vote, b: Vote): boolean {
   if (a.leader !== b.leader) return false;
@@ -40,7 +40,7 @@ export function sameVote(a: Vote, b: Vote): boolean {
   return a.peerEpoch === b.peerEpoch;
 }
 
-/** Converts a notification to a vote. The caller chooses the state and version, which affect `sameVote`. */
+/** Converts a notification to a vote. The caller chooses the state and version, which affect `isSameVote`. */
 export function toVote(message: Notification, { state, version }: Pick<Vote, 'state' | 'version'>): Vote {
   const { leader, zxid, peerEpoch, round } = message;
   return { leader, zxid, peerEpoch, round, state, version };

@@ -112,9 +112,9 @@ export class Broadcast {
   }
 
   /**
-   * A sync is answered behind everything that was proposed before it (Leader.processSync). Apache's leader answers even
-   * when it was paused for so long that another one may lead by now, and what is read then is from before that; here
-   * it waits until a quorum has answered, or it goes down with this leader.
+   * Queues a sync, which is answered after all earlier proposals (Leader.processSync). Apache's leader answers even
+   * after a pause so long that another server may lead, which allows stale reads. Here the sync waits until a quorum
+   * has confirmed this leader, and fails if this leader steps down.
    */
   sync(link: LinkId | null, nowMs: number): void {
     this.#syncs.ask(link, this.lastProposed);
@@ -133,7 +133,10 @@ export class Broadcast {
     this.#out.synced(this.#syncs.ready(this.lastCommitted), this.#learners);
   }
 
-  /** Others can go on without this server, whose disk has stopped: nothing would be written as long as it leads. */
+  /**
+   * Steps down if this server's disk has stalled. No write can commit while it leads, but the others can continue
+   * without it.
+   */
   checkDisk(nowMs: number): void {
     const { tickMs, syncLimit } = this.#options;
     const { durable = 0n, waitsForSelf = 0n } = this.#proposals ?? {};
@@ -141,7 +144,7 @@ export class Broadcast {
       this.#out.end(`this server’s disk did not take in for ${syncLimit} ticks what the others have`);
   }
 
-  /** The new configuration is in force with its commit. A leader that is not to lead on commits nothing more. */
+  /** Activates a new configuration as it commits. If another leader is designated, this one commits nothing more. */
   #activate(txn: Transaction, acked: ReadonlyMap<bigint, bigint>): void {
     const { reconfiguration, sid } = this.#options;
     const { zxid } = txn.header;

@@ -1,17 +1,20 @@
-/** The newest committed transactions, kept to bring learners up to date without a snapshot (ZKDatabase.committedLog). */
+/**
+ * Keeps the most recent committed transactions, so that learners can be synchronized without a snapshot
+ * (ZKDatabase.committedLog).
+ */
 
 import type { Transaction } from '../../txn/transaction.ts';
 
-/** commitLogCount */
+/** The default value of commitLogCount. */
 export const COMMIT_LOG_COUNT = 500;
 
 export class CommittedLog {
   readonly #max: number;
   #txns: Transaction[];
-  /** Where the oldest stands: what is before it is given up in one go. */
+  /** The index of the oldest retained transaction. The entries before it are discarded in bulk. */
   #head = 0;
 
-  /** @param txns in order; the newest `max` of them are kept */
+  /** @param txns The initial transactions in order. Only the newest `max` are kept. */
   constructor(max: number = COMMIT_LOG_COUNT, txns: readonly Transaction[] = []) {
     this.#max = Math.max(1, max);
     this.#txns = txns.slice(-this.#max);
@@ -30,7 +33,7 @@ export class CommittedLog {
     this.#head = 0;
   }
 
-  /** Oldest first. */
+  /** The retained transactions, oldest first. */
   get txns(): readonly Transaction[] {
     return this.#head === 0 ? this.#txns : this.#txns.slice(this.#head);
   }

@@ -1,18 +1,17 @@
 /**
- * How a leader and a quorum agree on a new epoch (Leader.getEpochToPropose, waitForEpochAck). In: what
- * each server has accepted, then what each has in its log. Out: the epoch, and whether a quorum holds to it.
- * Must hold: the epoch is above every one that any member of the quorum had accepted.
+ * Negotiates a new epoch between a leader and a quorum (Leader.getEpochToPropose, waitForEpochAck). The new epoch is
+ * higher than every epoch that any member of that quorum has accepted.
  */
 
 import type { QuorumRule } from '../messages.ts';
 
-/** How far a server's history reaches: its epoch first, then its last transaction. */
+/** Describes how recent a server's history is. The epoch is compared first, then the last zxid. */
 export interface HistoryEnd {
   readonly currentEpoch: number;
   readonly lastZxid: bigint;
 }
 
-/** Whether `a` has more than `b` (StateSummary.isMoreRecentThan). */
+/** Returns whether the history of `a` is more recent than that of `b` (StateSummary.isMoreRecentThan). */
 export function isMoreRecent(a: HistoryEnd, b: HistoryEnd): boolean {
   return a.currentEpoch > b.currentEpoch || (a.currentEpoch === b.currentEpoch && a.lastZxid > b.lastZxid);
 }
@@ -33,7 +32,7 @@ export class EpochAgreement {
     this.#own = own;
   }
 
-  /** The new epoch, once a quorum with this server in it has come. */
+  /** The new epoch, or null until a quorum that includes this server has connected. */
   get epoch(): number | null {
     return this.#epoch;
   }
@@ -43,7 +42,10 @@ export class EpochAgreement {
     return this.#agreed;
   }
 
-  /** A server came. After the epoch is chosen, a higher accepted one changes nothing here: that server refuses it itself. */
+  /**
+   * Records a server's accepted epoch. Once the epoch is chosen this has no effect, and a server with a higher epoch
+   * rejects the leader itself.
+   */
   offer(sid: bigint, acceptedEpoch: number): void {
     if (this.#epoch !== null) return;
     this.#highest = Math.max(this.#highest, acceptedEpoch);
@@ -52,8 +54,9 @@ export class EpochAgreement {
   }
 
   /**
-   * Whether the epoch is chosen and a voter has accepted a later one, so that it can never follow this leader. Apache's
-   * leader leaves it outside until there is another leader; here that is made so: the next epoch is above both.
+   * Returns whether a voter has accepted a later epoch than the chosen one, so that it can never follow this leader.
+   * Apache's leader leaves that voter out until the next election. Here an election is forced, so the next epoch is
+   * higher than both.
    */
   isBehind(
     { sid, acceptedEpoch }: { readonly sid: bigint; readonly acceptedEpoch: number },
@@ -63,10 +66,11 @@ export class EpochAgreement {
   }
 
   /**
-   * A server accepted the epoch.
+   * Records that a server has acknowledged the epoch.
    *
-   * @param end its history; currentEpoch -1 when it had accepted this epoch before, which counts for nothing
-   * @returns false when its history reaches further than this server's: it must not be followed by this leader
+   * @param summary The server's history. A currentEpoch of -1 means that it had already accepted this epoch, which does
+   *   not count.
+   * @returns False if its history is more recent than this server's, so that it must not follow this leader.
    */
   ack(sid: bigint, end: HistoryEnd): boolean {
     if (this.#agreed || end.currentEpoch === -1) return true;

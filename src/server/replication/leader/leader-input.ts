@@ -1,4 +1,4 @@
-/** What a leader is given: who it is among whom, and what happens to it. */
+/** The options and the inputs of the leader state machine. */
 
 import type { Transaction } from '../../txn/transaction.ts';
 import type { Task } from '../effects.ts';
@@ -9,31 +9,35 @@ import type { LivenessOptions } from './liveness.ts';
 export interface LeaderOptions extends LivenessOptions {
   readonly sid: bigint;
   readonly rule: QuorumRule;
-  /** Absent where the configuration never changes. */
+  /** Absent if the configuration can never change. */
   readonly reconfiguration?: Reconfiguration;
-  /** Version of the configuration in force at the beginning; a learner with a later one is refused. */
+  /** The version of the active configuration at the start of the epoch. A learner with a later version is rejected. */
   readonly configVersion: bigint;
-  /** The configuration's text for NEWLEADER, made for the epoch that was agreed. */
+  /** Returns the configuration text to send with NEWLEADER in the given epoch. */
   readonly configText: (epoch: number) => string;
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
-  /** The last transaction in the log; the tree has all of them. */
+  /** The zxid of the last logged transaction. All logged transactions have been applied to the tree. */
   readonly lastZxid: bigint;
   readonly committedLog: CommittedLog;
-  /** snapshotSizeFactor of 0 or more. */
+  /** Whether learners may be synchronized from the log on disk. It is false if snapshotSizeFactor is negative. */
   readonly diskSyncAllowed: boolean;
   readonly forceSnapshot: boolean;
-  /** So many learners at one time are sent snapshots, or transactions, before observers are turned away. */
+  /** The numbers of concurrent SNAP and DIFF syncs at which further observers are rejected. */
   readonly syncsMax: { readonly snap: number; readonly diff: number };
 }
 
-/** What a leader has to know of configurations that change under it. */
+/** Gives the leader access to a configuration that can change during its epoch. */
 export interface Reconfiguration {
-  /** Of the configuration in force. */
+  /** Returns the version of the current configuration. */
   version(): bigint;
-  /** A quorum of each is needed: the one in force, and the one that is being introduced. */
+  /** Returns the rules that must each have a quorum: the active configuration's, and a pending one's. */
   rules(): readonly QuorumRule[];
-  /** Who leads when this transaction is in force. @param acked the last transaction that each server has on disk */
+  /**
+   * Returns the id of the server that leads after this reconfiguration.
+   *
+   * @param acked The last zxid that each server has logged.
+   */
   designate(txn: Transaction, acked: ReadonlyMap<bigint, bigint>): bigint;
 }
 
@@ -46,16 +50,16 @@ export type LeaderInput =
   | { readonly kind: 'start'; readonly nowMs: number }
   | { readonly kind: 'message'; readonly link: LinkId; readonly message: LearnerMessage; readonly nowMs: number }
   | { readonly kind: 'linkClosed'; readonly link: LinkId }
-  /** A learner takes in the tree that it is being sent. */
+  /** A learner has received more of the snapshot that is being sent to it. */
   | { readonly kind: 'progress'; readonly link: LinkId; readonly nowMs: number }
-  /** A transaction made of a request, in the order of zxids. */
+  /** A prepared transaction to propose. Transactions must arrive in zxid order. */
   | { readonly kind: 'propose'; readonly txn: Transaction }
-  /** A client's sync, of this server (link null) or of a learner's. */
+  /** A sync request from a learner's client or, if `link` is null, from a local client. */
   | { readonly kind: 'sync'; readonly link: LinkId | null; readonly nowMs: number }
   | { readonly kind: 'revalidated'; readonly link: LinkId; readonly sessionId: bigint; readonly valid: boolean }
   | { readonly kind: 'durable'; readonly zxid: bigint }
-  /** What `activate` told of is in force. */
+  /** The configuration from the last `activate` event is now active. */
   | { readonly kind: 'activated' }
   | { readonly kind: 'done'; readonly task: Task; readonly txns?: readonly Transaction[] }
-  /** Every half tick. */
+  /** The timer has fired, which happens every half tick. */
   | { readonly kind: 'tick'; readonly nowMs: number };

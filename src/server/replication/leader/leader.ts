@@ -1,9 +1,9 @@
 /**
- * The leader of an ensemble (Leader, LearnerHandler). In: learners' messages, its own clients'
- * transactions, the disk's word, ticks. Out: effects.
- * This class runs ZAB's discovery and synchronization phases, and delegates the broadcast phase to `Broadcast`.
- * Must hold: no epoch is led without a quorum that promised it; nothing is committed without a quorum that has it;
- * every learner is told everything in one order, from where its own log ends.
+ * The state machine of an ensemble's leader (Leader, LearnerHandler). It runs ZAB's discovery and synchronization
+ * phases, and delegates the broadcast phase to `ZabBroadcast`.
+ *
+ * It leads an epoch only after a quorum has accepted that epoch, and commits a transaction only after a quorum has
+ * logged it. Every learner receives all transactions in the same order, starting where its own log ends.
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
@@ -19,7 +19,7 @@ import { Liveness } from './liveness.ts';
 import { Learners, UNSYNCED, type LearnerProgress, type LearnerView } from './learners.ts';
 import { planMessages, planSync } from './sync-plan.ts';
 
-/** REQUEST's type of a sync (ZooDefs.OpCode.sync). */
+/** The request type of a sync (ZooDefs.OpCode.sync). */
 const SYNC = 9;
 
 export class Leader {
@@ -47,33 +47,36 @@ export class Leader {
     return this.#serving && !this.#ended;
   }
 
-  /** The epoch that it leads, once it is agreed. */
+  /** The epoch that this server leads, or null until it has been chosen. */
   get epoch(): number | null {
     return this.#agreement.epoch;
   }
 
-  /** Proposed and not committed, in order: on this server's disk, or on its way there. */
+  /** The proposals that are not committed yet, in order. They are in this server's log or queued for it. */
   get outstanding(): readonly Transaction[] {
     return this.#broadcast.outstanding;
   }
 
-  /** What the epoch's history has reached. */
+  /** The zxid of the last committed transaction. */
   get lastCommitted(): bigint {
     return this.#broadcast.lastCommitted;
   }
 
-  /** Who may be counted for a new configuration: those in step. Nobody once another is to lead: who logged it would wait for ever. */
+  /**
+   * The synchronized servers, which count toward a new configuration's quorum. The set is empty once another leader is
+   * designated, because a further reconfiguration would be logged but never committed.
+   */
   get synced(): ReadonlySet<bigint> {
     if (this.#broadcast.retired) return new Set();
     return new Set([this.#options.sid, ...this.#learners.synced()]);
   }
 
-  /** Syncs that wait for what was proposed before them. */
+  /** The number of sync requests that are waiting for earlier proposals. */
   get pendingSyncs(): number {
     return this.#broadcast.pendingSyncs;
   }
 
-  /** For `mntr`: learners by sid with whether they are in step. */
+  /** The connected learners and whether each is synchronized, for `mntr`. */
   get learners(): readonly LearnerView[] {
     return this.#learners.view();
   }
@@ -137,7 +140,7 @@ export class Leader {
     else this.#drop(link, true);
   }
 
-  /** What only a learner that serves clients may send. */
+  /** Handles the messages that only a fully synchronized learner may send. */
   #serve(
     learner: LearnerProgress,
     message: Extract<LearnerMessage, { kind: 'ping' | 'revalidate' | 'request' }>,
@@ -166,7 +169,7 @@ export class Leader {
       this.#drop(link, true);
       return;
     }
-    // The same server, come again: its former connection is dead, though this side has not noticed.
+    // If the same server has reconnected, its previous connection is dead, even though this side has not noticed yet.
     const former = this.#learners.ofServer(info.sid);
     if (former !== undefined && !(info.observer && former.observer)) this.#drop(former.link, true);
     this.#learners.add({ link, sid: info.sid, observer: info.observer, stage: 'epoch', peerZxid: 0n });
@@ -179,7 +182,7 @@ export class Leader {
     else this.#offerEpoch(link);
   }
 
-  /** With a quorum present the epoch is chosen; it is promised here first, then to the others. */
+  /** Once a quorum has connected and the epoch is chosen, persists it locally before offering it to the learners. */
   #considerEpoch(): void {
     const { epoch } = this.#agreement;
     if (epoch !== null) this.#out.task({ kind: 'saveAcceptedEpoch', epoch });
@@ -187,7 +190,7 @@ export class Leader {
 
   #offerEpoch(link: LinkId): void {
     const { epoch } = this.#agreement;
-    // Not before this server's own promise is durable: then everybody who waits is told at once.
+    // Wait until this server's own accepted epoch is durable. All waiting learners are notified at that point.
     if (epoch !== null && this.#broadcast.isOpen) this.#out.send(link, { kind: 'leaderInfo', epoch });
   }
 
@@ -224,7 +227,7 @@ export class Leader {
     else this.#considerAgreed();
   }
 
-  /** A quorum has promised: whoever waited is brought up to date. */
+  /** Once a quorum has acknowledged the epoch, starts synchronizing the waiting learners. */
   #considerAgreed(): void {
     if (!this.#agreement.agreed || this.#learners.agreed) return;
     this.#learners.agreed = true;
@@ -248,7 +251,7 @@ export class Leader {
       return;
     }
     learner.bySnapshot = plan.kind === 'snap';
-    // Those that vote are wanted; an observer may come again.
+    // The limit applies only to observers, which can retry later. Voters are needed for the quorum.
     if (
       learner.observer &&
       this.#learners.syncing(learner.bySnapshot) >= this.#options.syncsMax[plan.kind === 'snap' ? 'snap' : 'diff']
@@ -275,7 +278,7 @@ export class Leader {
       else this.#considerServing();
       return;
     }
-    // The first transaction of an epoch has no zxid of its own to be acknowledged.
+    // Ignore the zxid that starts the epoch, because no transaction has it.
     if (counterOf(zxid) === 0 || learner.observer || epochOf(zxid) !== this.#epoch()) return;
     this.#broadcast.ack(learner.sid, zxid);
     this.#liveness.acknowledged(learner.link, zxid);
@@ -320,7 +323,7 @@ export class Leader {
     }
   }
 
-  /** @param close whether the connection still stands */
+  /** @param close Whether the connection is still open and must be closed. */
   #drop(link: LinkId, close = false): void {
     if (close) this.#out.close(link);
     const learner = this.#learners.remove(link);

@@ -1,14 +1,16 @@
-/** The learners that a leader has, by connection, with how far each has come. */
+/** Tracks a leader's learners by connection, together with the progress of each. */
 
 import type { LinkId } from '../messages.ts';
 
 /**
- * - epoch: it came, and is told the new epoch when that is chosen
- * - promised: it promised the epoch, and waits for a quorum that does
- * - reading: the log on disk is being read for it
- * - syncing: everything it lacks is on its way, NEWLEADER behind it; from here on it is told of all that happens
- * - acked: it has all of that on disk, and waits for a quorum that has
- * - serving
+ * The stages that a learner goes through.
+ *
+ * - `epoch`: It has connected and will receive the new epoch once that is chosen.
+ * - `promised`: It has accepted the epoch and is waiting for a quorum to do the same.
+ * - `reading`: The leader is reading its log from disk for this learner.
+ * - `syncing`: The missing data and NEWLEADER are being sent. From now on it receives all proposals and commits.
+ * - `acked`: It has acknowledged NEWLEADER and is waiting for a quorum to do the same.
+ * - `serving`: It is fully synchronized and may serve clients.
  */
 export type LearnerStage = 'epoch' | 'promised' | 'reading' | 'syncing' | 'acked' | 'serving';
 
@@ -17,20 +19,20 @@ export interface LearnerProgress {
   readonly sid: bigint;
   readonly observer: boolean;
   stage: LearnerStage;
-  /** Where its log ends. */
+  /** The last zxid in the learner's log. */
   peerZxid: bigint;
-  /** Whether it is sent a snapshot to be brought up to date. */
+  /** Whether the learner is being synchronized with a snapshot. */
   bySnapshot?: boolean;
 }
 
-/** What others may see of one. */
+/** The externally visible status of a learner. */
 export interface LearnerView extends Pick<LearnerProgress, 'link' | 'sid' | 'observer'> {
   readonly serving: boolean;
 }
 
 export class Learners {
   readonly #byLink = new Map<LinkId, LearnerProgress>();
-  /** Whether a quorum has promised the epoch: who comes later need not wait. */
+  /** Whether a quorum has accepted the epoch, so that learners that connect later need not wait. */
   agreed = false;
 
   add(learner: LearnerProgress): void {
@@ -59,12 +61,12 @@ export class Learners {
     return this.all().map(({ link, sid, observer, stage }) => ({ link, sid, observer, serving: stage === 'serving' }));
   }
 
-  /** Followers that are in step. */
+  /** Returns the ids of the synchronized followers. */
   synced(): bigint[] {
     return this.in('serving').flatMap(({ sid, observer }) => (observer ? [] : [sid]));
   }
 
-  /** How many are being brought up to date in one of the two ways (LearnerSyncThrottler). */
+  /** Returns the number of SNAP syncs or, if `bySnapshot` is false, DIFF syncs in progress (LearnerSyncThrottler). */
   syncing(bySnapshot: boolean): number {
     return this.in('syncing').filter((learner) => learner.bySnapshot === bySnapshot).length;
   }
@@ -73,12 +75,12 @@ export class Learners {
     return this.all().filter((learner) => learner.stage === stage);
   }
 
-  /** Those that get every proposal and commit as it happens. */
+  /** Returns the learners that receive every new proposal and commit. */
   inStream(): LearnerProgress[] {
     return this.all().filter(({ stage }) => IN_STREAM.has(stage));
   }
 }
 
-/** Who is told nothing yet that it could acknowledge. */
+/** The stages in which a learner has not been sent anything that it could acknowledge. */
 export const UNSYNCED: ReadonlySet<LearnerStage> = new Set<LearnerStage>(['epoch', 'promised', 'reading']);
 const IN_STREAM: ReadonlySet<LearnerStage> = new Set<LearnerStage>(['syncing', 'acked', 'serving']);

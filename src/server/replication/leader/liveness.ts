@@ -1,6 +1,6 @@
 /**
- * Whether a leader still has its quorum (Leader.lead, LearnerHandler.synced). In: what is heard of each
- * learner, and the time. Out: who is silent, and whether the leader must step down.
+ * Detects unresponsive learners, and decides whether the leader still has its quorum (Leader.lead,
+ * LearnerHandler.synced).
  */
 
 import type { LinkId, QuorumRule } from '../messages.ts';
@@ -8,24 +8,30 @@ import { SyncLimitCheck } from '../sync-limit-check.ts';
 
 export interface LivenessOptions {
   readonly tickMs: number;
-  /** Ticks. */
+  /** The time that a learner may take to synchronize, in ticks. */
   readonly initLimit: number;
-  /** Ticks. */
+  /** The time that a synchronized learner may be silent, in ticks. */
   readonly syncLimit: number;
 }
 
 interface Heard {
-  /** null: an observer, which counts for nothing, even while it is being made a voter. */
+  /**
+   * The learner's id, or null for an observer. An observer never counts toward a quorum, even while it is being
+   * promoted.
+   */
   readonly sid: bigint | null;
-  /** Silent until here, in ms on the monotonic clock. */
+  /** The monotonic time after which the learner counts as unresponsive. */
   deadlineMs: number;
   synced: boolean;
-  /** When the pings were sent that it has not answered yet, oldest first. */
+  /** The send times of the unanswered pings, oldest first. */
   readonly pings: number[];
-  /** The last transaction that it has on disk, as far as it matters: at first, the last that there was when it was in step. */
+  /** The last zxid that the learner has acknowledged. It starts at the last proposal at the time of synchronization. */
   reached: bigint;
   readonly syncLimit: SyncLimitCheck;
-  /** It follows until syncLimit ticks after this at least, unless it closes the connection: it was sent a word then, and has answered it. */
+  /**
+   * The send time of the last ping that the learner answered. Unless it disconnects, the learner keeps following for at
+   * least syncLimit ticks after this time.
+   */
   answeredMs: number;
 }
 
@@ -37,7 +43,11 @@ export class Liveness {
     this.#options = options;
   }
 
-  /** A learner has begun: it has initLimit ticks to be brought up to date. @param sid null: an observer */
+  /**
+   * Starts tracking a learner, which has initLimit + syncLimit ticks to synchronize.
+   *
+   * @param sid The learner's id, or null for an observer.
+   */
   add(link: LinkId, sid: bigint | null, nowMs: number): void {
     const { tickMs, initLimit, syncLimit } = this.#options;
     this.#links.set(link, {
@@ -51,14 +61,21 @@ export class Liveness {
     });
   }
 
-  /** It takes in the tree that it is being sent: however long that is, it is not silent (LearnerHandler only limits each write). */
+  /**
+   * Extends the deadline of a learner that is still receiving a snapshot, however large it is. (Apache's LearnerHandler
+   * also limits only each write.)
+   */
   progress(link: LinkId, nowMs: number): void {
     const { tickMs, initLimit, syncLimit } = this.#options;
     const heard = this.#links.get(link);
     if (heard !== undefined && !heard.synced) heard.deadlineMs = nowMs + tickMs * (initLimit + syncLimit);
   }
 
-  /** It has what the others have: from here on it must be heard every syncLimit ticks. @param zxid the last that was proposed */
+  /**
+   * Marks a learner as synchronized. From now on it must send a message every syncLimit ticks.
+   *
+   * @param zxid The last proposed zxid.
+   */
   synced(link: LinkId, zxid: bigint, nowMs: number): void {
     const heard = this.#links.get(link);
     if (heard === undefined) return;
@@ -68,19 +85,19 @@ export class Liveness {
     this.heard(link, nowMs);
   }
 
-  /** A learner that serves is sent a ping. */
+  /** Records that a ping was sent to a serving learner. */
   pinged(link: LinkId, nowMs: number): void {
     this.#links.get(link)?.pings.push(nowMs);
   }
 
-  /** It has answered the oldest one. */
+  /** Records the reply to the learner's oldest unanswered ping. */
   answered(link: LinkId): void {
     const heard = this.#links.get(link);
     const sentMs = heard?.pings.shift();
     if (heard !== undefined && sentMs !== undefined) heard.answeredMs = sentMs;
   }
 
-  /** It has this transaction on disk. */
+  /** Records that the learner has logged this transaction. */
   acknowledged(link: LinkId, zxid: bigint): void {
     const heard = this.#links.get(link);
     if (heard !== undefined && zxid > heard.reached) heard.reached = zxid;
@@ -97,11 +114,11 @@ export class Liveness {
   }
 
   /**
-   * Links on which nothing came for too long, and those of learners that fell too far behind: whose disk does not take
-   * in what was proposed, though its server answers, and on whose line so much waits that answers come too late. What
-   * waits for them would grow without end.
+   * Returns the links of learners that have been silent for too long or have fallen too far behind. A learner falls
+   * behind if its disk stalls, or if its connection is so congested that ping replies arrive late. Its queue would
+   * otherwise grow without limit.
    *
-   * @param proposed the last that was proposed; 0 where learners acknowledge nothing
+   * @param proposed The last proposed zxid, or 0 if the learners do not send acknowledgements.
    */
   silent(proposed: bigint, nowMs: number): LinkId[] {
     const mostMs = this.#options.tickMs * this.#options.syncLimit;
@@ -113,7 +130,7 @@ export class Liveness {
       .map(([link]) => link);
   }
 
-  /** Whether this server and the learners that are in step make a quorum by every rule. */
+  /** Returns whether this server and the live, synchronized learners form a quorum under every rule. */
   hasQuorum(self: bigint, rules: readonly QuorumRule[], nowMs: number): boolean {
     const present = new Set([self]);
     for (const { sid, synced, deadlineMs } of this.#links.values())
@@ -122,8 +139,9 @@ export class Liveness {
   }
 
   /**
-   * Whether no other leader can have been followed by a quorum meanwhile, as far as clocks tell: learners leave a leader
-   * that they have not heard of for syncLimit ticks. What was heard of them is no proof: it may have waited for long.
+   * Returns whether, judging by the clock, no quorum can have moved to another leader. Learners leave only after
+   * syncLimit ticks of silence from the leader. The check uses the send times of answered pings, because a received
+   * message may have been delayed.
    */
   isSurelyLeader(self: bigint, rules: readonly QuorumRule[], nowMs: number): boolean {
     const { tickMs, syncLimit } = this.#options;

@@ -1,4 +1,4 @@
-/** Collects what one step of the leader wants done. */
+/** Collects the effects of one step of the leader state machine. */
 
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderEffects, LeaderEvent, LeaderStep, Task } from '../effects.ts';
@@ -40,7 +40,7 @@ export class LeaderOutbox {
     this.#draft.steps.push({ kind: 'event', event });
   }
 
-  /** Answers syncs, in order, of those who are still there. */
+  /** Answers sync requests in order, skipping those from learners that have disconnected. */
   synced(askers: readonly Asker[], learners: Learners): void {
     for (const asker of askers) {
       if (asker === null) this.event({ kind: 'synced', count: 1 });
@@ -56,7 +56,7 @@ export class LeaderOutbox {
     this.#draft.ended ??= reason;
   }
 
-  /** What was collected since the last time. */
+  /** Returns the effects that have been collected since the last call. */
   take(): LeaderEffects {
     const draft = this.#draft;
     this.#draft = empty();

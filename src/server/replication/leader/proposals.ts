@@ -1,7 +1,6 @@
 /**
- * Proposals under way (Leader.outstandingProposals, tryToCommit). In: transactions and acknowledgements.
- * Out: transactions that are committed, strictly in the order of their zxids.
- * Must hold: nothing is committed that a quorum, and this server itself, does not have on disk.
+ * Tracks proposals until they are committed, strictly in zxid order (Leader.outstandingProposals, tryToCommit). A
+ * transaction is committed only when both a quorum and the leader itself have it on disk.
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
@@ -11,19 +10,19 @@ import type { QuorumRule } from '../messages.ts';
 
 interface Proposal {
   readonly txn: Transaction;
-  /** The configuration in force, and the one that is being introduced. */
+  /** The quorum rules of the active configuration and of a pending one. */
   rules: readonly QuorumRule[];
 }
 
 export class Proposals {
   readonly #self: bigint;
-  /** The last transaction that each server has on disk. A log has no holes, so this stands for all before it. */
+  /** The last zxid that each server has logged. Logs have no gaps, so this implies all earlier transactions. */
   readonly #acked = new Map<bigint, bigint>();
   #outstanding: Proposal[] = [];
   #lastProposed: bigint;
   #lastCommitted: bigint;
 
-  /** @param start the epoch's first zxid, which no transaction has */
+  /** @param start The zxid that starts the epoch. No transaction has it. */
   constructor(self: bigint, start: bigint) {
     this.#self = self;
     this.#lastProposed = start;
@@ -38,7 +37,7 @@ export class Proposals {
     return this.#lastCommitted;
   }
 
-  /** In order, oldest first. */
+  /** The uncommitted proposals, oldest first. */
   get outstanding(): readonly Transaction[] {
     return this.#outstanding.map(({ txn }) => txn);
   }
@@ -47,7 +46,7 @@ export class Proposals {
     return this.#outstanding.length;
   }
 
-  /** @param rules a quorum of each must have it */
+  /** @param rules The rules that must each have a quorum before the transaction commits. */
   add(txn: Transaction, rules: readonly QuorumRule[]): void {
     const { zxid } = txn.header;
     invariant(zxid === this.#lastProposed + 1n, `${formatId(zxid)} proposed after ${formatId(this.#lastProposed)}`);
@@ -56,29 +55,29 @@ export class Proposals {
   }
 
   /**
-   * A configuration is in force. What was proposed behind it needed a quorum of the one before as well, whose members may
-   * have gone: whoever leads next has seen the new one, and needs a quorum of that.
+   * Replaces the rules of all outstanding proposals after a reconfiguration. They no longer need the old quorum, whose
+   * members may have left. That is safe because any future leader has seen the new configuration and needs its quorum.
    */
   ruleBy(rules: readonly QuorumRule[]): void {
     for (const proposal of this.#outstanding) proposal.rules = rules;
   }
 
-  /** A server has everything up to here on disk. Older and repeated acknowledgements change nothing. */
+  /** Records that a server has logged everything up to `zxid`. Older or repeated acknowledgements have no effect. */
   ack(sid: bigint, zxid: bigint): void {
     if (zxid > (this.#acked.get(sid) ?? 0n)) this.#acked.set(sid, zxid);
   }
 
-  /** A server that has gone does not count until it has caught up again. */
+  /** Discards the acknowledgements of a disconnected server. It counts again once it has caught up. */
   forget(sid: bigint): void {
     this.#acked.delete(sid);
   }
 
-  /** The last transaction that each server has on disk. */
+  /** The last zxid that each server has logged. */
   get acked(): ReadonlyMap<bigint, bigint> {
     return this.#acked;
   }
 
-  /** Takes out the next one that is committed by now; null when there is none. */
+  /** Removes and returns the oldest proposal if it can be committed now. Returns null otherwise. */
   takeCommitted(): Transaction | null {
     const [next] = this.#outstanding;
     if (next === undefined || !this.#isCommitted(next)) return null;
@@ -87,7 +86,7 @@ export class Proposals {
     return next.txn;
   }
 
-  /** The oldest that a quorum has on disk without this server, which has not; 0 when there is none. */
+  /** The zxid of the oldest proposal if a quorum has logged it but this server has not, and 0 otherwise. */
   get waitsForSelf(): bigint {
     const [next] = this.#outstanding;
     return next !== undefined && this.durable < next.txn.header.zxid && this.#quorumHas(next)
@@ -95,7 +94,7 @@ export class Proposals {
       : 0n;
   }
 
-  /** The last transaction that this server has on disk. */
+  /** The last zxid that this server has logged. */
   get durable(): bigint {
     return this.#acked.get(this.#self) ?? 0n;
   }

@@ -1,8 +1,7 @@
 /**
- * How a learner is brought up to date (LearnerHandler.syncFollower, queueCommittedProposals). In: where its
- * log ends, and what this server has. Out: what to send, decided in Apache's order.
- * Must hold: a TRUNC goes to the end of this server's log, or to a place within one epoch; and what is sent follows
- * without a hole on what the learner keeps.
+ * Chooses between DIFF, TRUNC and SNAP for a learner, in the same order as Apache (LearnerHandler.syncFollower,
+ * queueCommittedProposals). A TRUNC goes either to the end of this server's log or to a zxid in the same epoch. The
+ * transactions that are sent always continue the learner's log without a gap.
  */
 
 import { counterOf, epochOf } from '../../../core/model/zxid.ts';
@@ -10,24 +9,27 @@ import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderMessage } from '../messages.ts';
 
 export interface SyncFacts {
-  /** The last transaction in the learner's log. */
+  /** The last zxid in the learner's log. */
   readonly peerZxid: bigint;
-  /** The last transaction of this server's tree, or the beginning of its epoch. */
+  /** The last zxid applied to this server's tree, or the zxid that starts its epoch. */
   readonly lastProcessed: bigint;
-  /** Committed transactions in memory, oldest first. */
+  /** The committed transactions in memory, oldest first. */
   readonly committed: readonly Transaction[];
-  /** Transactions of the log on disk, from the newest one at or before `peerZxid`; null: not looked for. */
+  /**
+   * The transactions from the log on disk, starting with the newest one at or before `peerZxid`. It is null if the log
+   * has not been read.
+   */
   readonly onDisk: readonly Transaction[] | null;
-  /** Whether the log on disk may be asked (snapshotSizeFactor of 0 or more). */
+  /** Whether the log on disk may be used. It is false if snapshotSizeFactor is negative. */
   readonly diskAllowed: boolean;
   readonly forceSnapshot: boolean;
 }
 
 export type SyncPlan =
-  /** Ask the disk for the log from the learner's end, then decide again. */
+  /** The caller must read the log from the learner's last zxid and then plan again. */
   | { readonly kind: 'readDisk' }
   | { readonly kind: 'snap'; readonly lastQueued: bigint }
-  /** DIFF or TRUNC to `zxid`, then these, each proposed and committed. */
+  /** Sends DIFF or TRUNC with `zxid`, followed by a proposal and a commit for each transaction. */
   | {
       readonly kind: 'diff' | 'trunc';
       readonly zxid: bigint;
@@ -35,7 +37,6 @@ export type SyncPlan =
       readonly lastQueued: bigint;
     };
 
-/** Decides. */
 export function planSync(facts: SyncFacts): SyncPlan {
   const { peerZxid, lastProcessed, committed } = facts;
   const min = committed[0]?.header.zxid ?? lastProcessed;
@@ -53,16 +54,17 @@ export function planSync(facts: SyncFacts): SyncPlan {
   if (facts.onDisk === null) return { kind: 'readDisk' };
   if (facts.onDisk.length === 0) return snap;
   walk.through(facts.onDisk, min);
-  // The disk's log must reach the first one in memory, or something between would be missing.
+  // The log on disk must reach the oldest transaction in memory, or there would be a gap between them.
   if (walk.lastQueued < min) return snap;
   walk.through(committed, null);
   return walk.plan ?? snap;
 }
 
 /**
- * What a decided plan has the leader say: where the learner begins, then each transaction proposed and committed.
+ * Returns the messages that carry out a plan: DIFF, TRUNC or SNAP, followed by a proposal and a commit for each
+ * transaction.
  *
- * @param outstanding proposed and not committed, for a learner that is to acknowledge it
+ * @param outstanding The uncommitted proposals, which the learner must acknowledge.
  */
 export function planMessages(
   plan: Exclude<SyncPlan, { kind: 'readDisk' }>,
@@ -85,7 +87,7 @@ export function planMessages(
 
 const isEpochStart = (zxid: bigint): boolean => counterOf(zxid) === 0;
 
-/** Goes through committed transactions and collects what the learner lacks. */
+/** Scans committed transactions and collects the ones that the learner is missing. */
 class Walk {
   readonly #peerZxid: bigint;
   readonly #max: bigint;
@@ -101,7 +103,7 @@ class Walk {
     this.lastQueued = peerZxid;
   }
 
-  /** Null when only a snapshot helps. */
+  /** The resulting plan, or null if the learner needs a snapshot. */
   get plan(): SyncPlan | null {
     if (this.#impossible) return null;
     const fresh: { readonly kind: 'diff'; readonly zxid: bigint } = { kind: 'diff', zxid: this.#max };
@@ -124,13 +126,15 @@ class Walk {
     }
   }
 
-  /** @returns whether this transaction itself may have to be sent */
+  /**
+   * Chooses DIFF or TRUNC at the first relevant transaction, and returns whether that transaction may need to be sent.
+   */
   #begin(zxid: bigint): boolean {
     if (zxid === this.#peerZxid || isEpochStart(this.#peerZxid)) {
       this.#start = { kind: 'diff', zxid: this.#max };
       return zxid !== this.#peerZxid;
     }
-    // The learner has something that this server never committed. It can be cut off within one epoch only.
+    // The learner has a transaction that this server never committed. TRUNC can remove it only within one epoch.
     if (epochOf(zxid) !== epochOf(this.#peerZxid) || this.#previous === null) {
       this.#impossible = true;
       return false;

@@ -1,18 +1,18 @@
 /**
- * Syncs that wait: for what was proposed before them (Leader.pendingSyncs), and until it is sure that this server still
- * leads. Must hold: they are answered in order, and each before anything is committed that was proposed after it.
+ * Queues sync requests until the earlier proposals are committed (Leader.pendingSyncs) and this server is confirmed to
+ * still be the leader. Syncs are answered in order, each before any later proposal is committed.
  */
 
 import type { LinkId } from '../messages.ts';
 
-/** Who asked; null: this server's own client. */
+/** The link of the learner that forwarded a sync request, or null for a local client. */
 export type Asker = LinkId | null;
 
 interface Sync {
   readonly asker: Asker;
-  /** The last transaction that was proposed before it. */
+  /** The last zxid that was proposed before this sync. */
   readonly behind: bigint;
-  /** Whether this server was the leader after it was asked for. */
+  /** Whether this server's leadership was confirmed after the sync arrived. */
   sure: boolean;
 }
 
@@ -23,7 +23,7 @@ export class Syncs {
     return this.#queue.length;
   }
 
-  /** Whether nobody knows of the last one if this server still leads. */
+  /** Whether the newest sync is still waiting for confirmation that this server leads. */
   get doubtful(): boolean {
     return this.#queue.at(-1)?.sure === false;
   }
@@ -32,20 +32,19 @@ export class Syncs {
     this.#queue.push({ asker, behind, sure: false });
   }
 
-  /** This server leads. */
+  /** Marks all queued syncs as confirmed, because this server is known to still be the leader. */
   confirm(): void {
     for (const sync of this.#queue) sync.sure = true;
   }
 
-  /** @returns who may be answered now that this is committed, in order */
+  /** Removes and returns, in order, the syncs that can be answered now that this zxid is committed. */
   ready(committed: bigint): Asker[] {
     return this.#take(({ behind, sure }) => sure && behind <= committed);
   }
 
   /**
-   * A quorum has a transaction of this leader, so it led when that was proposed.
-   *
-   * @returns who must be answered before it is committed, in order
+   * Removes and returns, in order, the syncs that must be answered before this zxid is committed. They need no
+   * confirmation, because a quorum for the later proposal proves that this server was still the leader.
    */
   before(zxid: bigint): Asker[] {
     return this.#take(({ behind }) => behind < zxid);

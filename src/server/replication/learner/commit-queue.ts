@@ -1,29 +1,29 @@
 /**
- * What the leader has said is committed, and what may be done only after it (Follower.processPacket,
- * FollowerZooKeeperServer.commit). In: proposals, commits, events, the disk's word. Out: steps, in the leader's order.
- * Must hold: nothing is applied that this server does not have on disk, and nothing out of order.
+ * Orders a learner's committed transactions and the events that must follow them (Follower.processPacket,
+ * FollowerZooKeeperServer.commit). Transactions are released in the leader's order, and only after this server has them
+ * on disk.
  */
 
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LearnerEvent, LearnerStep } from '../effects.ts';
 
 export class CommitQueue {
-  /** Proposed and not committed, oldest first. */
+  /** The uncommitted proposals, oldest first. */
   #proposed: Transaction[] = [];
   #ready: LearnerStep[] = [];
   #durable: bigint;
 
-  /** @param durable the last transaction on disk */
+  /** @param durable The last zxid that is on disk. */
   constructor(durable: bigint) {
     this.#durable = durable;
   }
 
-  /** What is in the log here and not applied yet, oldest first. */
+  /** The transactions that have been logged but not applied yet, oldest first. */
   get unapplied(): readonly Transaction[] {
     return [...this.#ready.flatMap((step) => (step.kind === 'apply' ? [step.txn] : [])), ...this.#proposed];
   }
 
-  /** The log was replaced: it ends here now. */
+  /** Clears the queue after the log has been truncated or replaced and now ends at `durable`. */
   reset(durable: bigint): void {
     this.#proposed = [];
     this.#ready = [];
@@ -34,7 +34,7 @@ export class CommitQueue {
     this.#proposed.push(txn);
   }
 
-  /** The leader says that this transaction is committed. @returns it; null when it is not the next one */
+  /** Marks a proposal as committed and returns it. Returns null if the zxid is not that of the oldest proposal. */
   commit(zxid: bigint): Transaction | null {
     const [next] = this.#proposed;
     if (next?.header.zxid !== zxid) return null;
@@ -43,12 +43,12 @@ export class CommitQueue {
     return next;
   }
 
-  /** A transaction that comes committed (INFORM). */
+  /** Queues a transaction that arrives already committed (INFORM). */
   inform(txn: Transaction): void {
     this.#ready.push({ kind: 'apply', txn });
   }
 
-  /** To be done after everything that is committed by now. */
+  /** Queues an event behind all transactions that have been committed so far. */
   event(event: LearnerEvent): void {
     this.#ready.push({ kind: 'event', event });
   }
@@ -57,7 +57,7 @@ export class CommitQueue {
     if (zxid > this.#durable) this.#durable = zxid;
   }
 
-  /** Takes out what may be done by now. */
+  /** Removes and returns the steps that can run now. */
   take(): LearnerStep[] {
     let count = 0;
     for (const step of this.#ready) {

@@ -1,7 +1,7 @@
 /**
- * A follower or observer of a leader (Learner, Follower, Observer). In: the leader's messages, what
- * this server's clients ask, the disk's word, ticks. Out: effects. Must hold: nothing is promised or acknowledged
- * before it is durable; the epoch is this server's own only when it has all of the leader's history on disk.
+ * The state machine of a follower or observer (Learner, Follower, Observer). It accepts an epoch or acknowledges a
+ * transaction only after that is durable. It updates its current epoch only after the leader's whole history is on
+ * disk.
  */
 
 import { counterOf, epochOf, formatId, makeZxid } from '../../../core/model/zxid.ts';
@@ -17,59 +17,59 @@ export interface LearnerOptions {
   readonly configVersion: bigint;
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
-  /** The last transaction in the log; the tree has all of them. */
+  /** The zxid of the last logged transaction. All logged transactions have been applied to the tree. */
   readonly lastZxid: bigint;
   /**
-   * What the leader wanted cut off could not be, so its whole tree is asked for, on a new connection in the epoch that
-   * this server has promised already. false when absent.
+   * Whether to force a SNAP sync because the leader's TRUNC could not be applied. This takes a new connection, in an
+   * epoch that this server has already accepted. Defaults to false.
    */
   readonly wantsTree?: boolean;
   readonly tickMs: number;
-  /** Ticks without a word from the leader, until this server has all of its history. */
+  /** The number of ticks that the leader may be silent during synchronization. */
   readonly initLimit: number;
-  /** The same, afterwards. */
+  /** The number of ticks that the leader may be silent after synchronization. */
   readonly syncLimit: number;
-  /** The sessions that were heard of since it was asked last. */
+  /** Returns the sessions that have been active since the previous call. */
   readonly touched: () => readonly TouchedSession[];
 }
 
 export type LearnerInput =
   | { readonly kind: 'start'; readonly nowMs: number }
-  /** A `snap` is handed in when the tree that follows it is all there. */
+  /** A message from the leader. `snap` is delivered only after the whole snapshot has arrived. */
   | { readonly kind: 'message'; readonly message: LeaderMessage; readonly nowMs: number }
-  /** A part of the tree has come: the leader is there. */
+  /** Part of the snapshot has arrived, which shows that the leader is alive. */
   | { readonly kind: 'progress'; readonly nowMs: number }
   | { readonly kind: 'durable'; readonly zxid: bigint }
   | { readonly kind: 'done'; readonly task: Task }
-  /** A client's write or sync. */
+  /** A client's write or sync request, which must be forwarded to the leader. */
   | { readonly kind: 'forward'; readonly request: ForwardedRequest }
   | { readonly kind: 'revalidate'; readonly sessionId: bigint; readonly timeoutMs: number }
   | { readonly kind: 'tick'; readonly nowMs: number };
 
 /**
- * - discovery: the leader's epoch is awaited
- * - promising: the promise is on its way to the disk
- * - choosing: DIFF, TRUNC or SNAP is awaited
- * - replacing: what this server had is being cut or replaced
- * - syncing: what it lacks is coming
- * - accepting: all of it is on its way to the disk, and then the epoch
- * - acked: the leader's word to serve is awaited
- * - serving
+ * - `discovery`: Waiting for the leader's epoch.
+ * - `promising`: Writing the accepted epoch to disk.
+ * - `choosing`: Waiting for DIFF, TRUNC or SNAP.
+ * - `replacing`: Truncating or replacing the local history.
+ * - `syncing`: Receiving the missing transactions.
+ * - `accepting`: Writing those transactions and then the current epoch to disk.
+ * - `acked`: Waiting for UPTODATE.
+ * - `serving`: Serving clients.
  */
 type Phase = 'discovery' | 'promising' | 'choosing' | 'replacing' | 'syncing' | 'accepting' | 'acked' | 'serving';
 
-/** ZooDefs.OpCode.reconfig, as a transaction */
+/** The transaction type of a reconfiguration (ZooDefs.OpCode.reconfig). */
 const RECONFIG = 16;
 
 /**
- * No transaction has this zxid (the counter never gets so far), and no leader's history goes on from it, so any leader
- * answers it with its tree (LearnerHandler.queueCommittedProposals: no TRUNC across an epoch).
+ * No transaction can have this zxid, so any leader responds to it with a SNAP sync
+ * (LearnerHandler.queueCommittedProposals never sends TRUNC across epochs).
  */
 const NOBODYS_ZXID = makeZxid(0, 0xffff_ffff);
 
-/** Phases in which the next message must wait. */
+/** The phases in which incoming messages are deferred until a disk task completes. */
 const WAITING: ReadonlySet<Phase> = new Set<Phase>(['promising', 'replacing']);
-/** Phases in which proposals and commits are expected. */
+/** The phases in which proposals and commits are expected. */
 const STREAMING: ReadonlySet<Phase> = new Set<Phase>(['syncing', 'accepting', 'acked', 'serving']);
 
 type Streamed = Extract<
@@ -92,14 +92,14 @@ export class Learner {
   readonly #queue: CommitQueue;
   #phase: Phase = 'discovery';
   #epoch = -1;
-  /** Messages that came while the disk was at work. */
+  /** The messages that arrived while a disk task was running. */
   #held: LeaderMessage[] = [];
   #lastLogged: bigint;
   #durable: bigint;
   readonly #disk = new SyncLimitCheck();
-  /** Where the leader's tree ended, if one was taken. */
+  /** The zxid of the installed snapshot, or -1 if there was no SNAP sync. */
   #installed = -1n;
-  /** Logged, to be acknowledged when they are on disk; each by itself, as Apache's leader counts them. */
+  /** Logged zxids to acknowledge once they are durable. Apache's leader expects a separate ACK for each. */
   #unacked: bigint[] = [];
   #heardMs = 0;
   #draft = emptyDraft();
@@ -116,17 +116,17 @@ export class Learner {
     return this.#phase === 'serving' && !this.#ended;
   }
 
-  /** Whether a message handed in now would have to wait: the carrier need not read on. */
+  /** Whether incoming messages are being deferred, so that the host can pause reading. */
   get waiting(): boolean {
     return WAITING.has(this.#phase);
   }
 
-  /** The epoch that the leader offered; -1 before it did. */
+  /** The epoch that the leader has offered, or -1 before that. */
   get epoch(): number {
     return this.#epoch;
   }
 
-  /** In the log here and not applied, oldest first. */
+  /** The transactions that have been logged but not applied yet, oldest first. */
   get unapplied(): readonly Transaction[] {
     return this.#queue.unapplied;
   }
@@ -222,8 +222,8 @@ export class Learner {
   }
 
   /**
-   * Apache's leader begins to forward where it stood before it wrote its tree, which may have more: what comes of that
-   * once more is committed (LearnerHandler.run, startForwarding before the zxid of SNAP is read).
+   * Apache's leader starts forwarding before it reads the zxid for SNAP (startForwarding in LearnerHandler.run), so it
+   * may resend committed transactions that the snapshot already contains.
    */
   #inTree(message: Streamed): boolean {
     if (message.kind === 'sync') return false;
@@ -241,10 +241,10 @@ export class Learner {
     this.#draft.tasks.push({ kind: 'saveAcceptedEpoch', epoch });
   }
 
-  /** @param currentEpoch -1: this epoch had been promised before, which must not count again */
+  /** @param currentEpoch Pass -1 if this epoch was already accepted, so that the leader does not count it twice. */
   #promised(currentEpoch: number): void {
     const { wantsTree = false, lastZxid } = this.#options;
-    // Only where it does not count: a leader must know what those have whose promises make it one.
+    // Force SNAP only if this ACK does not count, as the leader needs the true zxids of its quorum.
     const says = wantsTree && currentEpoch === -1 ? NOBODYS_ZXID : lastZxid;
     this.#draft.send.push({ kind: 'ackEpoch', lastZxid: says, currentEpoch });
     this.#enter('choosing');
@@ -275,7 +275,7 @@ export class Learner {
     }
   }
 
-  /** Goes on, and takes up what had to wait. */
+  /** Enters a phase and processes the deferred messages. */
   #enter(phase: Phase): void {
     this.#phase = phase;
     while (this.#held.length > 0 && !this.waiting && this.#draft.ended === null)
@@ -297,7 +297,7 @@ export class Learner {
     this.#queue.event({ kind: 'serve', epoch: this.#epoch });
   }
 
-  /** @returns false when it cannot follow what is in the log */
+  /** Logs a transaction. Returns false if it does not directly follow the last logged one. */
   #log(txn: Transaction): boolean {
     const { zxid } = txn.header;
     const last = this.#lastLogged;
@@ -328,7 +328,7 @@ export class Learner {
     this.#acknowledge();
   }
 
-  /** What came before NEWLEADER is acknowledged by the answer to that, unless it is of the leader's own epoch. */
+  /** The NEWLEADER ACK covers earlier epochs, so only transactions of the leader's epoch are acknowledged here. */
   #acknowledge(): void {
     if (this.#phase !== 'acked' && this.#phase !== 'serving') return;
     let count = 0;
@@ -344,7 +344,7 @@ export class Learner {
     if (this.#phase === 'serving') this.#draft.send.push(message);
   }
 
-  /** Not before NEWLEADER is answered: Apache's leader takes the first packet for that answer, and anything else for a fault. */
+  /** Do not reply before acknowledging NEWLEADER: Apache's leader requires that ACK to be the next packet. */
   #ping(zxid: bigint): void {
     if (this.#phase !== 'acked' && this.#phase !== 'serving') return;
     this.#draft.send.push({ kind: 'ping', zxid, sessions: this.#options.touched() });
@@ -355,7 +355,7 @@ export class Learner {
     const begun = this.#phase === 'acked' || this.#phase === 'serving';
     const limit = begun ? syncLimit : initLimit;
     if (nowMs - this.#heardMs > limit * tickMs) this.#end(`nothing was heard of the leader for ${limit} ticks`);
-    // Nothing is applied that is not on disk: its clients would read what was, and wait for their writes, for ever.
+    // With a stalled disk nothing can be applied, so clients would read stale data and their writes would hang.
     if (this.#phase === 'serving' && this.#disk.behindMs(this.#durable, this.#lastLogged, nowMs) > syncLimit * tickMs) {
       this.#end(`this server’s disk did not take in for ${syncLimit} ticks what the leader has`);
     }

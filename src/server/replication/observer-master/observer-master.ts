@@ -1,7 +1,6 @@
 /**
- * A follower that brings observers up to date in the leader's place (ObserverMaster, LearnerHandler). In:
- * observers' messages, what this follower has applied, the disk's word, ticks. Out: effects.
- * Must hold: an observer is told only what is committed, all of it in one order, from where its own log ends.
+ * The state machine with which a follower synchronizes observers on behalf of the leader (ObserverMaster,
+ * LearnerHandler). An observer receives only committed transactions, in order, starting where its own log ends.
  */
 
 import { makeZxid } from '../../../core/model/zxid.ts';
@@ -15,34 +14,34 @@ import { planMessages, planSync } from '../leader/sync-plan.ts';
 import type { LearnerMessage, LinkId } from '../messages.ts';
 
 export interface ObserverMasterOptions extends LivenessOptions {
-  /** The epoch in which this server follows. */
+  /** The epoch in which this server is a follower. */
   readonly epoch: number;
-  /** Version of the configuration in force; an observer with a later one is refused. */
+  /** Returns the version of the active configuration. An observer with a later version is rejected. */
   readonly configVersion: () => bigint;
-  /** The configuration last seen, for NEWLEADER. */
+  /** Returns the text of the last seen configuration, for NEWLEADER. */
   readonly configText: () => string;
-  /** What this server has applied: the last transaction, and the newest ones. */
+  /** Returns the last zxid that this server has applied. */
   readonly lastApplied: () => bigint;
   readonly committedLog: CommittedLog;
-  /** So many observers at one time are sent snapshots, or transactions, before others are turned away (LearnerSyncThrottler). */
+  /** The numbers of concurrent SNAP and DIFF syncs at which further observers are rejected (LearnerSyncThrottler). */
   readonly syncsMax: { readonly snap: number; readonly diff: number };
 }
 
 export type ObserverMasterInput =
   | { readonly kind: 'message'; readonly link: LinkId; readonly message: LearnerMessage; readonly nowMs: number }
   | { readonly kind: 'linkClosed'; readonly link: LinkId }
-  /** An observer takes in the tree that it is being sent. */
+  /** An observer has received more of the snapshot that is being sent to it. */
   | { readonly kind: 'progress'; readonly link: LinkId; readonly nowMs: number }
-  /** Applied here. @property designatedLeader of a reconfiguration; null for everything else */
+  /** This server has applied a transaction. `designatedLeader` is null unless it is a reconfiguration. */
   | { readonly kind: 'committed'; readonly txn: Transaction; readonly designatedLeader: bigint | null }
   /** The leader has answered an observer's sync. */
   | { readonly kind: 'synced'; readonly link: LinkId }
   | { readonly kind: 'revalidated'; readonly link: LinkId; readonly sessionId: bigint; readonly valid: boolean }
   | { readonly kind: 'done'; readonly task: Task; readonly txns: readonly Transaction[] }
-  /** Every half tick. */
+  /** The timer has fired, which happens every half tick. */
   | { readonly kind: 'tick'; readonly nowMs: number };
 
-/** Stages in which an observer is told of everything as it happens. */
+/** The stages in which an observer receives every newly committed transaction. */
 const IN_STREAM: ReadonlySet<LearnerProgress['stage']> = new Set<LearnerProgress['stage']>(['syncing', 'serving']);
 
 export class ObserverMaster {
@@ -57,12 +56,15 @@ export class ObserverMaster {
     this.#liveness = new Liveness(options);
   }
 
-  /** Observers that are told of everything. */
+  /** The number of synchronized observers. */
   get synced(): number {
     return this.#observers.in('serving').length;
   }
 
-  /** Events are `forwarded`, `touched` and `revalidate`; nothing is ever persisted, applied or ended. */
+  /**
+   * Processes one input. The effects never persist or apply a transaction or end the epoch, and the only events are
+   * `forwarded`, `touched` and `revalidate`.
+   */
   step(input: ObserverMasterInput): LeaderEffects {
     switch (input.kind) {
       case 'message':
@@ -111,7 +113,7 @@ export class ObserverMaster {
     else this.#drop(link, true);
   }
 
-  /** What only an observer that serves clients may send. */
+  /** Handles the messages that only a fully synchronized observer may send. */
   #serve(
     { link }: LearnerProgress,
     message: Extract<LearnerMessage, { kind: 'ping' | 'revalidate' | 'request' }>,
@@ -122,7 +124,7 @@ export class ObserverMaster {
   }
 
   #join(link: LinkId, info: Extract<LearnerMessage, { kind: 'info' }>, nowMs: number): void {
-    // A voter must be counted by the leader itself.
+    // Accept only observers. A voter must connect to the leader, which counts its acknowledgements.
     if (
       !info.observer ||
       this.#observers.get(link) !== undefined ||
@@ -180,7 +182,7 @@ export class ObserverMaster {
   }
 
   #acknowledged(observer: LearnerProgress, zxid: bigint, nowMs: number): void {
-    // The answer to UPTODATE; observers acknowledge nothing else.
+    // This ACK is the reply to UPTODATE. Observers do not acknowledge transactions.
     if (observer.stage === 'serving') return;
     if (observer.stage !== 'syncing' || zxid !== makeZxid(this.#options.epoch, 0)) {
       this.#drop(observer.link, true);
@@ -205,7 +207,7 @@ export class ObserverMaster {
     for (const { link } of this.#observers.in('serving')) this.#out.send(link, { kind: 'ping', zxid: this.#lastTold });
   }
 
-  /** @param close whether the connection still stands */
+  /** @param close Whether the connection is still open and must be closed. */
   #drop(link: LinkId, close = false): void {
     if (close) this.#out.close(link);
     this.#observers.remove(link);

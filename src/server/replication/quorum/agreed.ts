@@ -1,8 +1,8 @@
 /**
- * A configuration that members have agreed on, as it comes from others, out of this server's own log, or back from its
- * disk. What zoo.cfg allows here (standaloneEnabled, multiAddress.enabled) says nothing about it, and it may have been
- * made by a version to come. Must hold: what cannot be read is kept as it came, and never taken for nothing: a server
- * that went on with the configuration before would stand in the way of those that have the new one.
+ * Parses a configuration that the ensemble has already agreed on, whether it comes from a peer, the log or the disk.
+ * Local settings such as standaloneEnabled and multiAddress.enabled do not restrict it, and a newer release may have
+ * written it. Text that cannot be parsed is preserved, because a server that kept the old configuration would obstruct
+ * those that have the new one.
  */
 
 import { ConfigError } from '../../config/config-error.ts';
@@ -12,11 +12,12 @@ import { parseServerSpec, type ServerSpec } from './server-spec.ts';
 
 const ALL_ALLOWED = { standaloneEnabled: false, multiAddress: true, agreed: true } as const;
 
-/** Stands first in a file with a configuration that was not read whole: no typing error is the reason. */
+/** The first line of a dynamic file that could only be parsed in part. It shows that the cause is not a typo. */
 const MARK = '# Agreed on by the ensemble, and not all of it can be read by this version';
 
 /**
- * The configuration that a text describes, as far as it can be read (`unread`), or one line saying why it is none.
+ * Parses as much of a configuration as possible, and sets `unread` if the result is partial. Returns an error message
+ * if the text is unusable.
  */
 export function readAgreed(text: string): Membership | string {
   return reading(
@@ -38,7 +39,11 @@ function reading<T>(read: () => T, otherwise: (problem: string) => T | string): 
   }
 }
 
-/** Enough to find the others and to follow. @throws ConfigError when nobody has agreed on it, or nobody can be found */
+/**
+ * Parses just enough to find the other members and follow a leader.
+ *
+ * @throws ConfigError if the configuration has no positive version or no usable server line.
+ */
 function readPartly(text: string, problem: string): Membership {
   const entries = parseProperties(text);
   const version = parseVersion(entries.get('version')?.trim() ?? '0');
@@ -68,7 +73,10 @@ function readSpecPartly(sid: bigint, value: string): ServerSpec | null {
   return typeof spec === 'string' ? null : spec;
 }
 
-/** What a dynamic file holds: a configuration without its version, which the file's name tells, and no line end behind it. */
+/**
+ * Formats a dynamic configuration file. The version is omitted because it is in the file name, and there is no trailing
+ * newline.
+ */
 export function formatForFile(membership: Membership): string {
   const lines = formatMembership(membership)
     .split('\n')
@@ -79,9 +87,9 @@ export function formatForFile(membership: Membership): string {
 }
 
 /**
- * Reads a dynamic file that `formatForFile` wrote of something that could not be read whole.
+ * Parses a dynamic file that was written for a partially parsed configuration.
  *
- * @returns null for any other file, in which a wrong line is a mistake that people have to hear of
+ * @returns The membership, or null for any other file. Those are parsed strictly, so that mistakes are reported.
  */
 export function readAgreedFile(text: string, version: bigint): Membership | null {
   if (!text.startsWith(MARK)) return null;

@@ -1,24 +1,25 @@
 /**
- * The order in which Apache lists the members of a configuration: that of a HashMap of Longs, filled in the order of
- * java.util.Properties. For ids below 12 that is ascending; configurations are compared as text, so it must be the same.
+ * Reproduces the order in which Apache lists the members of a configuration: a HashMap of Longs, filled in the
+ * iteration order of java.util.Properties. For ids below 12 this is ascending order. The order must match because
+ * configurations are compared as text.
  */
 
 import { binsOfHashMap, inHashOrder, javaHashOfText } from '../../../core/base/java-hash.ts';
 
-/** Properties begins with 16 bins; its ConcurrentHashMap grows one item earlier than a HashMap does. */
+/** Properties starts with 16 buckets. It uses a ConcurrentHashMap, which resizes one item earlier than a HashMap. */
 const FIRST_BINS = 16;
 
-/** Long.hashCode */
+/** Computes the same value as Java's `Long.hashCode`. */
 function javaHashOfLong(value: bigint): number {
   return Number(BigInt.asIntN(32, value ^ (BigInt.asUintN(64, value) >> 32n)));
 }
 
-/** Keys as java.util.Properties walks them. @param keys in the order in which they were read */
+/** Sorts keys from file order into the iteration order of java.util.Properties. */
 export function inPropertiesOrder(keys: readonly string[]): string[] {
   return inHashOrder(keys, javaHashOfText, binsOfHashMap(keys.length + 1, FIRST_BINS));
 }
 
-/** Numbers as a HashMap<Long, ...> walks them. @param ids in the order in which they were put in */
+/** Sorts ids from insertion order into the iteration order of a Java HashMap with Long keys. */
 export function inLongMapOrder(ids: readonly bigint[]): bigint[] {
   return inHashOrder(ids, javaHashOfLong, binsOfHashMap(ids.length));
 }

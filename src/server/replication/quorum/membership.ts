@@ -1,6 +1,7 @@
 /**
- * The membership of an ensemble (QuorumPeerConfig.parseDynamicConfig, QuorumMaj, QuorumHierarchical): the
- * text that stands in zoo.cfg or its dynamic file, in notifications, in NEWLEADER and in /zookeeper/config.
+ * Parses and formats the membership of an ensemble (QuorumPeerConfig.parseDynamicConfig, QuorumMaj,
+ * QuorumHierarchical). The same text appears in zoo.cfg or its dynamic file, in election notifications, in NEWLEADER
+ * and in /zookeeper/config.
  */
 
 import { ConfigError } from '../../config/config-error.ts';
@@ -10,28 +11,28 @@ import { hierarchical, majority, type Grouping, type QuorumVerifier } from '../.
 import { formatServerSpec, parseServerSpec, sameServer, type ServerSpec, type SpecOptions } from './server-spec.ts';
 
 export interface Membership {
-  /** In the order in which Apache prints them. */
+  /** The members by id, in the order in which Apache prints them. */
   readonly members: ReadonlyMap<bigint, ServerSpec>;
-  /** null: a majority of the participants decides. */
+  /** The groups of a hierarchical quorum, or null if a simple majority of participants decides. */
   readonly grouping: Grouping | null;
-  /** The zxid of the reconfiguration that made it; 0 until the first leader. */
+  /** The zxid of the reconfiguration that created this configuration. It is 0 until the first leader assigns one. */
   readonly version: bigint;
   readonly verifier: QuorumVerifier;
   /**
-   * The whole text, when this version cannot read all that decides who leads (agreed.ts): a server that has it follows and
-   * does not lead. What else stands here is then a guess that is good enough to find the others. null: all is understood.
+   * The original text if this release cannot parse everything that determines the quorum, and null otherwise. If it is
+   * set, this server follows but never leads, and the other fields are only good enough to find the members.
    */
   readonly unread: Unread | null;
 }
 
 export interface Unread {
   readonly text: string;
-  /** One line naming what cannot be read. */
+  /** A one-line description of what could not be parsed. */
   readonly problem: string;
 }
 
 export interface MembershipOptions extends SpecOptions {
-  /** standaloneEnabled, true unless the configuration says otherwise. */
+  /** The value of standaloneEnabled. Defaults to true. */
   readonly standaloneEnabled?: boolean;
 }
 
@@ -40,9 +41,9 @@ const VERSION = /^[+-]?[0-9a-f]{1,16}$/i;
 const DEFAULT_WEIGHT = 1n;
 
 /**
- * Reads a configuration's text, in which nothing but membership may stand.
+ * Parses a configuration text that may contain only membership keys.
  *
- * @throws ConfigError naming the line and what is wrong
+ * @throws ConfigError with a message that names the line and the problem.
  */
 export function parseMembershipText(text: string, options: MembershipOptions = {}): Membership {
   const entries = parseProperties(text);
@@ -52,15 +53,15 @@ export function parseMembershipText(text: string, options: MembershipOptions = {
   return parseMembership(entries, options);
 }
 
-/** Whether a key of zoo.cfg is about membership. */
+/** Returns whether a zoo.cfg key is part of the membership. */
 export function isMembershipKey(key: string): boolean {
   return key.startsWith('server.') || key.startsWith('group') || key.startsWith('weight') || key === 'version';
 }
 
 /**
- * Reads the membership out of keys and values; other keys are passed over.
+ * Parses the membership from key-value entries, ignoring all other keys.
  *
- * @throws ConfigError naming the line and what is wrong
+ * @throws ConfigError with a message that names the line and the problem.
  */
 export function parseMembership(entries: ReadonlyMap<string, string>, options: MembershipOptions = {}): Membership {
   const keys = inPropertiesOrder([...entries.keys()]).filter(isMembershipKey);
@@ -77,7 +78,7 @@ export function parseMembership(entries: ReadonlyMap<string, string>, options: M
   return membershipOf(members, grouping, parseVersion(entries.get('version')?.trim() ?? '0'));
 }
 
-/** A membership of its parts; the members in any order. */
+/** Builds a membership from server specs, which may be in any order. */
 export function makeMembership(
   specs: readonly ServerSpec[],
   version = 0n,
@@ -88,12 +89,12 @@ export function makeMembership(
   return membershipOf(members, grouping, version);
 }
 
-/** The same members under another version. */
+/** Returns a copy of the membership with a different version. */
 export function withVersion(membership: Membership, version: bigint): Membership {
   return { ...membership, version };
 }
 
-/** The text of a membership, byte for byte as Apache prints it: no newline at the end. */
+/** Formats a membership exactly as Apache prints it, without a trailing newline. */
 export function formatMembership({ members, grouping, version, unread }: Membership): string {
   if (unread !== null) return unread.text;
   const lines = [...members.values()].map((spec) => `server.${spec.sid}=${formatServerSpec(spec)}\n`);
@@ -101,7 +102,7 @@ export function formatMembership({ members, grouping, version, unread }: Members
   return `${lines.join('')}version=${BigInt.asUintN(64, version).toString(16)}`;
 }
 
-/** Whether two are one configuration: the same version, or the same members (QuorumVerifier.equals). */
+/** Returns whether two configurations have the same version or the same members (QuorumVerifier.equals). */
 export function sameMembership(a: Membership, b: Membership): boolean {
   if ((a.grouping === null) !== (b.grouping === null)) return false;
   if (a.version === b.version) return true;
@@ -185,7 +186,7 @@ function whole(key: string, text: string): bigint {
   return BigInt.asIntN(64, BigInt(text));
 }
 
-/** @throws ConfigError */
+/** @throws ConfigError if the text is not a hexadecimal number. */
 export function parseVersion(text: string): bigint {
   if (!VERSION.test(text)) throw new ConfigError(`version=${text}: a hexadecimal number is needed`);
   const negative = text.startsWith('-');

@@ -1,31 +1,35 @@
-/** How members prove to each other who they are, as those see it who carry the bytes: election and leader port. */
+/** The interface through which the election and quorum ports authenticate other members. */
 
-/** How an exchange ended. */
+/** The result of an authentication exchange. */
 export type AuthEnd =
-  /** @property rest bytes that came behind the exchange and are not part of it */
+  /** @property rest The bytes that were received after the exchange and belong to the next protocol. */
   | { readonly passed: true; readonly rest: Uint8Array }
-  /** @property reason one clause for a person */
+  /** @property reason A short, human-readable explanation. */
   | { readonly passed: false; readonly reason: string };
 
 export interface AuthProgress {
-  /** To be sent in any case. */
+  /** The bytes to send, even if the exchange has ended. */
   readonly send: readonly Uint8Array[];
-  /** null: it goes on. */
+  /** The result, or null if the exchange continues. */
   readonly end: AuthEnd | null;
 }
 
-/** One side of one exchange. Nothing is called any more after its end. */
+/** One side of an authentication exchange. No method is called after the exchange has ended. */
 export interface AuthExchange {
   begin(): AuthProgress;
-  /** @param chunk kept */
+  /** @param chunk Received bytes. The exchange keeps them, so the caller must not reuse the buffer. */
   push(chunk: Uint8Array): AuthProgress;
-  /** Nothing more will come, or not in time. @param reason one clause for a person */
+  /**
+   * Ends the exchange because the connection has closed or timed out.
+   *
+   * @param reason A short, human-readable explanation.
+   */
   giveUp(reason: string): AuthEnd;
 }
 
 export interface PeerAuth {
-  /** For connections that this server opens; null when it need not prove anything. */
+  /** Creates the exchange for an outgoing connection. It is null if this server does not need to authenticate. */
   readonly caller: (() => AuthExchange) | null;
-  /** For connections that others open. */
+  /** Creates the exchange for an incoming connection. */
   readonly called: () => AuthExchange;
 }

@@ -1,6 +1,6 @@
 /**
- * What a reconfig request asks for, as a membership (PrepRequestProcessor, OpCode.reconfig). In: the
- * configuration last seen and the request. Out: the next one, or a line saying why it cannot be.
+ * Computes the membership that a reconfig request asks for, based on the last seen configuration (PrepRequestProcessor,
+ * OpCode.reconfig).
  */
 
 import { ConfigError } from '../../config/config-error.ts';
@@ -8,11 +8,14 @@ import { makeMembership, parseMembershipText, type Membership } from './membersh
 import { parseServerSpec, type ServerSpec } from './server-spec.ts';
 
 export interface ReconfigChange {
-  /** `server.N=...` lines between commas; null: none. */
+  /** The comma-separated `server.N=...` lines of the joining servers, or null. */
   readonly joiningServers: string | null;
-  /** Ids between commas; null: none. */
+  /** The comma-separated ids of the leaving servers, or null. */
   readonly leavingServers: string | null;
-  /** All of the new configuration, its lines between commas or line ends; null: the two above count. */
+  /**
+   * The complete new configuration, with lines separated by commas or newlines. If it is null, the change is
+   * incremental.
+   */
   readonly newMembers: string | null;
 }
 
@@ -20,7 +23,10 @@ export interface ReconfigureOptions {
   readonly standaloneEnabled: boolean;
 }
 
-/** @param version the zxid of the reconfiguration @throws ConfigError */
+/**
+ * @param version The zxid of the reconfiguration.
+ * @throws ConfigError if the change is invalid.
+ */
 export function nextMembership(
   before: Membership,
   change: ReconfigChange,
@@ -57,10 +63,10 @@ function changed(before: Membership, { joiningServers, leavingServers }: Reconfi
   return [...members.values()];
 }
 
-/** Every machine has these for itself, so that many servers listen to `0.0.0.0:2181`. */
+/** Wildcard and loopback addresses exist on every machine, so several servers can use, for example, `0.0.0.0:2181`. */
 const OF_EACH_MACHINE = /^(0\.0\.0\.0|127(\.\d{1,3}){3}|localhost|(0{0,4}:){2,7}0{0,3}[01]?)$/i;
 
-/** QuorumServer.checkAddressDuplicate, excludedSpecialAddresses */
+/** Rejects two servers that share an address (QuorumServer.checkAddressDuplicate, excludedSpecialAddresses). */
 function refuseSharedPorts(spec: ServerSpec, other: ServerSpec): void {
   const own = endpointsOf(spec);
   for (const endpoint of endpointsOf(other)) {

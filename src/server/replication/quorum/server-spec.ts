@@ -1,7 +1,8 @@
 /**
- * The value of a `server.N` line (QuorumPeer.QuorumServer of Apache 3.8.0, and of 3.10, which has the address
- * for TLS): `host:quorumPort:electionPort[:participant|observer][;[[host:]clientPort][;[host:]secureClientPort]]`,
- * several of the first part joined by `|` where multiAddress.enabled is on, IPv6 addresses in brackets.
+ * Parses and formats the value of a `server.N` line (QuorumPeer.QuorumServer in Apache 3.8.0, plus the TLS address from
+ * 3.10). The format is
+ * `host:quorumPort:electionPort[:participant|observer][;[[host:]clientPort][;[host:]secureClientPort]]`. With
+ * multiAddress.enabled, several server addresses may be joined by `|`. IPv6 addresses are written in brackets.
  */
 
 import { ConfigError } from '../../config/config-error.ts';
@@ -13,7 +14,7 @@ export interface Endpoint {
   readonly port: number;
 }
 
-/** One host of a server, with its two ports. */
+/** One host of a member, with its quorum port and election port. */
 export interface ServerAddress {
   readonly host: string;
   readonly quorumPort: number;
@@ -22,37 +23,40 @@ export interface ServerAddress {
 
 export interface ServerSpec {
   readonly sid: bigint;
-  /** At least one. */
+  /** The member's addresses. There is always at least one. */
   readonly addresses: readonly ServerAddress[];
   readonly role: MemberRole;
-  /** null when the line does not say it: then zoo.cfg's clientPort counts, and the line is printed without it. */
+  /** The plaintext client address, or null if the line omits it and clientPort in zoo.cfg applies. */
   readonly client: Endpoint | null;
-  /** Where clients come over TLS; null as above, and then zoo.cfg's secureClientPort counts. */
+  /** The TLS client address, or null if the line omits it and secureClientPort in zoo.cfg applies. */
   readonly secureClient: Endpoint | null;
   /**
-   * All that stands behind the first `;`, when a version to come has put something there that this one cannot read: it is
-   * printed as it came, and the two addresses are not known. null: all of it is understood.
+   * The text after the first `;` if it uses a newer format that cannot be parsed, and null otherwise. It is printed
+   * unchanged, and both client addresses are then unknown.
    */
   readonly unreadClients: string | null;
 }
 
 export interface SpecOptions {
-  /** multiAddress.enabled */
+  /** Whether a line may list several addresses (multiAddress.enabled). */
   readonly multiAddress?: boolean;
-  /** Members have agreed on it: what is said of clients and cannot be read is kept, as no quorum hangs on it. */
+  /**
+   * Whether the ensemble has already agreed on this line. An unparsable client part is then kept, because it does not
+   * affect the quorum.
+   */
   readonly agreed?: boolean;
 }
 
-/** What a client address is when the line gives only a port. */
+/** The client host that is assumed if the line specifies only a port. */
 const ANY_HOST = '0.0.0.0';
 const PORT_MAX = 65_535;
 const FORM =
   'does not have the form host:port:port[:participant|observer][;[host:]clientPort][;[host:]secureClientPort]';
 
 /**
- * Reads the value of a server line.
+ * Parses the value of a `server.N` line.
  *
- * @throws ConfigError naming the server and what is wrong
+ * @throws ConfigError with a message that names the server and the problem.
  */
 export function parseServerSpec(sid: bigint, text: string, options: SpecOptions = {}): ServerSpec {
   const [servers = '', ...clients] = javaSplit(text, ';');
@@ -84,7 +88,7 @@ function readClients(sid: bigint, text: string, parts: readonly string[], agreed
   }
 }
 
-/** The value of a server line, with its role always written, as Apache prints it (QuorumServer.toString). */
+/** Formats the value of a `server.N` line as Apache does, always including the role (QuorumServer.toString). */
 export function formatServerSpec({ addresses, role, client, secureClient, unreadClients }: ServerSpec): string {
   const sorted = [...addresses].sort((a, b) => (a.host < b.host ? -1 : a.host > b.host ? 1 : 0));
   const servers = sorted.map(
@@ -96,12 +100,12 @@ export function formatServerSpec({ addresses, role, client, secureClient, unread
   return `${servers.join('|')}:${role}${unreadClients === null ? clients : `;${unreadClients}`}`;
 }
 
-/** Where the others find it, without what is said of clients. */
+/** Returns a copy of the spec without its client addresses. */
 export function withoutClients(spec: ServerSpec): ServerSpec {
   return { ...spec, client: null, secureClient: null, unreadClients: null };
 }
 
-/** Same id, role and addresses (QuorumServer.equals). */
+/** Returns whether two specs have the same id, role and addresses (QuorumServer.equals). */
 export function sameServer(a: ServerSpec, b: ServerSpec): boolean {
   return a.sid === b.sid && formatServerSpec(a).toLowerCase() === formatServerSpec(b).toLowerCase();
 }
@@ -129,7 +133,7 @@ function parseRole(sid: bigint, text: string, role: string): MemberRole {
   throw wrong(sid, text, `has the role ${role}; participant or observer is needed`);
 }
 
-/** A host, its brackets taken off, and what follows it between colons (ConfigUtils.getHostAndPort). */
+/** Splits an address at its colons, and removes the brackets from an IPv6 host (ConfigUtils.getHostAndPort). */
 function hostAndPorts(sid: bigint, text: string, part: string): string[] {
   if (!part.startsWith('[')) return javaSplit(part, ':');
   const end = part.indexOf(']');
@@ -145,7 +149,7 @@ function port(sid: bigint, text: string, digits: string): number {
   return value;
 }
 
-/** As Java splits: empty parts at the end are dropped. */
+/** Splits like Java's `String.split`, which drops trailing empty strings. */
 function javaSplit(text: string, separator: string): string[] {
   const parts = text.split(separator);
   while (parts.length > 1 && parts.at(-1) === '') parts.pop();

@@ -1,6 +1,6 @@
 /**
- * Who has agreed, counted against every configuration in force at once: during a reconfiguration the current and the
- * next one must both have a quorum (SyncedLearnerTracker).
+ * Counts agreeing servers against several configurations. During a reconfiguration, both the current and the next
+ * configuration must have a quorum (SyncedLearnerTracker).
  */
 
 import type { QuorumVerifier } from '../../../core/model/quorum.ts';
@@ -9,12 +9,12 @@ export class VoteTracker {
   readonly #verifiers: readonly QuorumVerifier[];
   readonly #agreed = new Set<bigint>();
 
-  /** @param verifiers at least one */
+  /** @param verifiers The verifiers of the configurations. At least one is required. */
   constructor(verifiers: readonly QuorumVerifier[]) {
     this.#verifiers = verifiers;
   }
 
-  /** @returns whether any configuration counts this server */
+  /** Records a server's agreement, and returns whether it is a voter in any of the configurations. */
   add(sid: bigint): boolean {
     if (!this.#verifiers.some((verifier) => verifier.isVoter(sid))) return false;
     this.#agreed.add(sid);

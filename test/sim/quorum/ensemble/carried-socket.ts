@@ -1,11 +1,14 @@
-/** A connection of the simulated network as members and clients see sockets: it can be paused, and tells of its end once. */
+/**
+ * Adapts a connection of the simulated network to the socket interface that servers and clients use. The socket can be
+ * paused, and reports its close exactly once.
+ */
 
 import { concatBytes } from '../../../../src/core/base/bytes.ts';
 import type { ClientSocket, SocketHandler } from '../../../../src/server/clients/listener.ts';
 import type { Scheduler } from '../scheduler.ts';
 import type { SimHandler, SimSocket } from '../sim-network.ts';
 
-/** Runs what happens to a process, unless it is gone. */
+/** Runs a callback in the context of a simulated process. Does nothing if the process has crashed. */
 export type Enter = (fn: () => void) => void;
 
 export class CarriedSocket implements ClientSocket, SimHandler {
@@ -70,7 +73,7 @@ export class CarriedSocket implements ClientSocket, SimHandler {
       const [first, ...more] = this.#waiting;
       if (first === undefined) return;
       this.#waiting = [];
-      // What came while nobody read comes as one.
+      // Chunks that arrived while the socket was paused are delivered as one chunk.
       this.handler?.onData(more.length === 0 ? first : concatBytes([first, ...more]));
     }
   }

@@ -1,7 +1,7 @@
 /**
- * A client of the simulated ensemble: a session that moves from server to server, several requests in flight, watches
- * that it sets again. It writes down all that it asks and hears, to be judged in the end; what can be judged at once
- * is. In: time, a workload by chance. Out: a record.
+ * A client of the simulated ensemble that runs a random workload. It moves its session between servers, keeps several
+ * requests in flight, and sets its watches again after a reconnect. It records all requests and replies for the final
+ * verification, and checks immediately whatever it can.
  */
 
 import { below, type Random } from '../../../../src/core/base/random.ts';
@@ -12,13 +12,13 @@ import type { SimNetwork, SimSocket } from '../sim-network.ts';
 import { lastCall, nextCall, type Asked, type Reconfigurable } from './workload.ts';
 
 export interface Call {
-  /** In the order in which all clients asked. */
+  /** The position of the request in the global order of all clients' requests and replies. */
   readonly order: number;
   readonly connection: ClientConnectionRecord;
   readonly sessionId: bigint;
   readonly xid: number;
   readonly asked: Asked;
-  /** In the same order; null while there is no answer. */
+  /** The position of the reply in the same global order, or null if no reply has arrived. */
   answered: number | null;
   zxid: bigint;
   err: number;
@@ -28,16 +28,16 @@ export interface Call {
 export interface WatchRecord {
   readonly kind: 'data' | 'child';
   readonly path: string;
-  /** Changes after this are to be told. */
+  /** The watch must fire for any change after this zxid. */
   readonly since: bigint;
-  /** The last answer before the event; while there is none, the last one so far. */
+  /** The zxid of the last reply before the watch event, or of the latest reply if the watch has not fired. */
   seenBefore: bigint;
   fired: boolean;
-  /** The first answer after the event. */
+  /** The zxid of the first reply after the watch event. */
   seenAfter: bigint | null;
 }
 
-/** One connection, from its session's beginning to its end. */
+/** The record of one connection, from its session handshake until it closes. */
 export interface ClientConnectionRecord {
   readonly wire: number;
   readonly server: string;
@@ -47,25 +47,25 @@ export interface ClientConnectionRecord {
 export interface ClientSession {
   readonly id: bigint;
   readonly password: Buffer;
-  /** When the client sent what was answered, in order. */
+  /** The send times of the requests that received a reply, in order. */
   readonly heard: number[];
   closing: boolean;
-  /** The server said that it is over. */
+  /** Whether the server reported that the session has expired. */
   expired: boolean;
 }
 
 export interface ClientParts {
   readonly name: string;
   readonly random: Random;
-  /** For the sizes of values. */
+  /** A separate random source for the sizes of values. */
   readonly sizes: Random;
   readonly scheduler: Scheduler;
   readonly network: SimNetwork;
-  /** Where to try next. */
+  /** Returns the host to connect to next. */
   readonly server: () => string;
   readonly timeoutMs: number;
   readonly reconfigurable: Reconfigurable;
-  /** Counts what happens, in all clients together. */
+  /** Returns the next value of a counter that all clients share, which gives their events a global order. */
   readonly count: () => number;
   readonly fail: (what: string) => void;
   readonly note: (text: string) => void;
@@ -82,7 +82,7 @@ export class EnsembleClient {
   readonly connections: ClientConnectionRecord[] = [];
   readonly sessions: ClientSession[] = [];
   readonly name: string;
-  /** Writes nothing any more, but keeps its session. */
+  /** When true, the client stops writing but keeps its session alive. */
   resting = false;
   answeredWrites = 0;
   readonly #parts: ClientParts;
@@ -105,7 +105,7 @@ export class EnsembleClient {
     this.#loop();
   }
 
-  /** The session that it holds now. */
+  /** The current session, or null if the client has none or it has expired. */
   get session(): ClientSession | null {
     return this.#session?.expired === true ? null : this.#session;
   }
@@ -114,7 +114,7 @@ export class EnsembleClient {
     return this.#ready;
   }
 
-  /** One write more, if it can. */
+  /** Sends one final write if the client is connected. */
   writeLast(): void {
     if (this.#ready && this.#session?.closing === false)
       this.#call(lastCall(this.#parts.sizes, `${this.name}:${this.#xid}`));
@@ -229,7 +229,7 @@ export class EnsembleClient {
     this.#socket = null;
     this.#ready = false;
     this.#sent = [];
-    // Whoever said goodbye has no session any more, whether it was heard or not.
+    // A client that has sent closeSession gives up its session, whether or not the server received the request.
     if (this.#session?.closing === true) this.#forget();
     this.#connect();
   }
@@ -282,7 +282,7 @@ export class EnsembleClient {
     this.#watchAgain(record, before);
   }
 
-  /** What was not told yet is watched from where this client stands. */
+  /** Sets the watches that have not fired on the new connection, relative to the last zxid that this client saw. */
   #watchAgain(record: ClientConnectionRecord, before: readonly WatchRecord[]): void {
     if (before.length === 0) return;
     for (const { kind, path } of before)
@@ -347,7 +347,8 @@ export class EnsembleClient {
     const type = body.readInt32BE(0);
     const path = body.toString('utf8', 12, 12 + body.readInt32BE(8));
     const kinds = type === 2 ? ['data', 'child'] : [type === 4 ? 'child' : 'data'];
-    // A node that is gone is told twice where both its watches are set again.
+    // A deleted znode causes two events if both its data watch and its child watch were restored, so watches that have
+    // already fired also match.
     const told = (this.#record?.watches ?? []).filter((watch) => watch.path === path && kinds.includes(watch.kind));
     if (told.length === 0) this.#parts.fail(`${this.name} is told of ${path} (event ${type}), and does not watch it`);
     for (const watch of told) watch.fired = true;

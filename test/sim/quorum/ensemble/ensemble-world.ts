@@ -1,7 +1,7 @@
 /**
- * A whole ensemble with its clients, on simulated time, network and disks, from one seed: faults for a while, then
- * none, and everybody must serve again, and every promise must have been kept. Out: what was violated, and a trace.
- * Must hold: the same seed gives the same run.
+ * Simulates a whole ensemble and its clients, with simulated time, network and disks, from one seed. Faults are
+ * injected for a fixed period. After that, every server must serve again, and every guarantee must have held. The
+ * result is a list of violations and a trace. The same seed must always give the same run.
  */
 
 import { below, seededRandom, type Random } from '../../../../src/core/base/random.ts';
@@ -23,11 +23,17 @@ import { treeDifference } from './tree-difference.ts';
 
 export interface EnsembleOptions {
   readonly seed: number;
-  /** Only these faults of the plan, by their number; all when absent. For making a failing run smaller by hand. */
+  /**
+   * Injects only the faults with these indexes in the plan, which helps to minimize a failing run. By default, all
+   * faults are injected.
+   */
   readonly onlyFaults?: ReadonlySet<number>;
-  /** The trace has the members' own logs, too. */
+  /** Whether the trace also includes the servers' own logs. */
   readonly withLogs?: boolean;
-  /** One of three voters cannot read what reconfigurations make; those of the others change nothing but observers. */
+  /**
+   * Whether one of three voters acts as an older release that cannot parse the configurations that reconfig produces.
+   * Reconfigurations then change only observers.
+   */
   readonly withOld?: boolean;
 }
 
@@ -44,9 +50,9 @@ export interface EnsembleReport {
   readonly syncs: Readonly<Record<'diff' | 'trunc' | 'snap', number>>;
 }
 
-/** ZooDefs.OpCode.reconfig, as a transaction */
+/** The transaction type of ZooDefs.OpCode.reconfig. */
 const RECONFIG = 16;
-/** Whoever has the highest id is elected when nobody has more. */
+/** The old member has the highest server id among the voters, so it wins an election when the logs are equal. */
 const OLD = 3n;
 const TICK_MS = 200;
 const INIT_LIMIT = 10;
@@ -54,13 +60,13 @@ const SYNC_LIMIT = 5;
 const FAULTS_MS = 9_000;
 const QUIET_LIMIT_MS = 240_000;
 const SESSION_MS = 4_000;
-/** What a network and a clock may add to what a leader hears of a session. */
+/** A margin for the network delay and clock drift before the leader learns of a session's activity. */
 const SLACK_MS = 1_000;
-/** Writes that each client must bring through once the faults are over. */
+/** The number of writes that each client must complete after the faults stop. */
 const PROGRESS = 5;
 const VIOLATIONS_MAX = 20;
 
-/** Everything that follows from a step without time passing. */
+/** Waits until all promise callbacks that a step triggered have run. No simulated time passes. */
 const settled = (): Promise<void> =>
   new Promise((resolve) => {
     setImmediate(resolve);
@@ -71,24 +77,30 @@ class EnsembleWorld {
   readonly trace: string[] = [];
   readonly #scheduler = new Scheduler();
   readonly #random: Random;
-  /** Chance for the sizes of values and pieces alone. */
+  /** A separate random source that is used only for the sizes of values and network chunks. */
   readonly #sizes: Random;
   readonly #network: SimNetwork;
   readonly #membership: Membership;
   readonly #members: SimMember[];
   readonly #clients: EnsembleClient[];
-  /** In some runs members without a leader are read-only. */
+  /** A read-only client, in the runs that enable read-only mode for servers without a leader. */
   readonly #reader: ReadOnlyClient | null;
   readonly #history: History;
   readonly #plan: readonly Fault[];
   readonly #epochs = new Map<number, number>();
   readonly #syncs = { diff: 0, trunc: 0, snap: 0 };
   readonly #seed: number;
-  /** Whether its members change their roles. */
+  /** Whether clients send reconfigurations that change the servers' roles. */
   readonly #reconfigures: boolean;
-  /** Whether it begins with one server, as operators make ensembles; the others join it, and leave again. */
+  /**
+   * Whether the ensemble starts with one server, as operators often set one up. The other servers join and leave
+   * through reconfig.
+   */
   readonly #grows: boolean;
-  /** Whether sessions begin without a transaction; the ensemble's, they become with their first ephemeral node. */
+  /**
+   * Whether local sessions are enabled. A local session starts without a transaction, and becomes global when it
+   * creates its first ephemeral znode.
+   */
   readonly #localSessions: boolean;
   readonly #withLogs: boolean;
   readonly #withOld: boolean;
@@ -206,18 +218,24 @@ class EnsembleWorld {
     else if (this.violations.length === 0) await this.#rest();
   }
 
-  /** Clients write no more, what they left behind expires, and all members come to the same state. */
+  /**
+   * Stops the clients' writes, waits until abandoned sessions have expired and all servers have the same state, and
+   * verifies that state.
+   */
   async #rest(): Promise<void> {
     this.#note('the clients rest');
     this.#clients[0]?.writeLast();
     for (const client of [...this.#clients, this.#reader]) if (client !== null) client.resting = true;
     await this.#becomeAlike(SESSION_MS);
-    // The only voter that is left after reconfigurations would take everything with it.
+    // Reconfigurations can leave a single voter, and replacing its disk would lose all data.
     if (!this.#reconfigures && this.violations.length === 0) await this.#replaceDisk();
     if (this.violations.length === 0) this.#judge();
   }
 
-  /** A member begins anew in an ensemble in which nobody writes: it must not need that. */
+  /**
+   * Restarts one server with an empty disk while the ensemble is idle. The server must catch up without the help of new
+   * writes.
+   */
   async #replaceDisk(): Promise<void> {
     const one = this.#members[below(this.#random, this.#members.length)] as SimMember;
     this.#note(`${one.sid} gets an empty disk`);
@@ -349,7 +367,10 @@ class EnsembleWorld {
     }
   }
 
-  /** Cut off from all members, sometimes from all clients too; sometimes its power goes before it is back. */
+  /**
+   * Cuts a server off from all other servers, and sometimes also from all clients. Sometimes the server also loses
+   * power before the network heals.
+   */
   #isolate(one: SimMember, forMs: number): void {
     for (const member of this.#members) this.#network.part(one.host, member.host);
     if (forMs % 4 === 0) for (const { name } of this.#clients) this.#network.part(one.host, name);
@@ -362,7 +383,7 @@ class EnsembleWorld {
     this.#scheduler.after(forMs, () => member.start());
   }
 
-  /** One leads, and all others are in step with it. */
+  /** Whether exactly one server leads and all others are running in its epoch. */
   #agreed(): boolean {
     const modes = this.#members.map(({ mode }) => mode);
     if (modes.filter((mode) => mode === 'leader').length !== 1) return false;
@@ -374,7 +395,7 @@ class EnsembleWorld {
     return this.#members.find(({ mode }) => mode === 'leader')?.life?.member?.state.lastZxid ?? 0n;
   }
 
-  /** Everybody has applied everything, and only sessions that are held are left. */
+  /** Whether every server has applied all transactions, and only sessions that a client still holds remain. */
   #alike(): boolean {
     if (!this.#agreed()) return false;
     const last = this.#lastZxid();
@@ -382,14 +403,17 @@ class EnsembleWorld {
     if (!this.#clients.every(({ serving }) => serving)) return false;
     return this.#members.every(({ life }) => {
       const database = life?.stored?.database;
-      // Without a transaction in an epoch its followers stand where they stood.
+      // If the current epoch has no transaction yet, the followers keep their previous last zxid.
       const stands = database?.tree.lastZxid === last || (last & 0xffff_ffffn) === 0n;
       const known = Array.from(database?.sessions.entries() ?? [], ([id]) => id);
       return stands && known.every((id) => held.has(id)) && (this.#localSessions || known.length === held.size);
     });
   }
 
-  /** The server may have heard nothing of it for a whole timeout. */
+  /**
+   * Whether the session was allowed to expire at `atMs`, because the server may have received nothing from it for a
+   * whole timeout.
+   */
   #mayExpire(sessionId: bigint, atMs: number): boolean {
     for (const { sessions } of this.#clients) {
       const session = sessions.find(({ id }) => id === sessionId);
@@ -397,7 +421,7 @@ class EnsembleWorld {
       const heardMs = session.heard.findLast((ms) => ms <= atMs) ?? 0;
       const spareMs = SESSION_MS * 0.9 - SYNC_LIMIT * TICK_MS * 1.1 - SLACK_MS;
       if (atMs - heardMs >= spareMs) return true;
-      // Who stands still himself does not hear what was said to him meanwhile.
+      // A stalled server does not process the messages that arrive during the stall.
       return this.#members.some(({ stalls }) =>
         stalls.some(([from, to]) => to >= heardMs - SESSION_MS && from <= atMs),
       );
@@ -406,7 +430,7 @@ class EnsembleWorld {
   }
 
   #makeMember(i: number, voters: number): SimMember {
-    // Who joins knows the first server and itself, as a voter or an observer.
+    // A joining server's initial configuration lists the first server and itself, as a voter or as an observer.
     const membership = this.#grows && i > 0 ? membershipOf([1, i + 1], 1 + (i % 2)) : this.#membership;
     return new SimMember(BigInt(i + 1), i >= voters, this.#config(), {
       scheduler: this.#scheduler,
@@ -447,7 +471,10 @@ class EnsembleWorld {
     });
   }
 
-  /** Writes that only a leader has are what a next one must cut off: the leader has clients more often than others. */
+  /**
+   * Picks the leader more often than the other servers. That produces writes that only the leader has logged, which the
+   * next leader must truncate.
+   */
   #pickServer(): string {
     const leader = this.#members.find(({ mode }) => mode === 'leader');
     const one = this.#members[below(this.#random, this.#members.length)] as SimMember;
@@ -485,7 +512,7 @@ class EnsembleWorld {
   }
 }
 
-/** One run. */
+/** Runs one simulation and returns its report. */
 export function runEnsemble(options: EnsembleOptions): Promise<EnsembleReport> {
   return new EnsembleWorld(options).run();
 }

@@ -1,8 +1,8 @@
-/** What goes wrong in a run: a plan made beforehand from the seed, so that single faults can be left out. */
+/** Plans the faults of a run in advance from the seed, so that individual faults can be omitted. */
 
 import { below, type Random } from '../../../../src/core/base/random.ts';
 
-/** What happens to one process, or to all of them. */
+/** A fault that affects one server process, or all of them. */
 export type ProcessFault =
   | 'kill'
   | 'powerCut'
@@ -30,7 +30,7 @@ export type FaultKind =
 export interface Fault {
   readonly atMs: number;
   readonly kind: FaultKind;
-  /** Indices among the members. */
+  /** `a` and `b` are the indexes of the affected servers. */
   readonly a: number;
   readonly b: number;
   readonly forMs: number;

@@ -1,7 +1,7 @@
 /**
- * The one order of commits that an ensemble has promised. In: every transaction that a member puts in line for its
- * log, every one that a serving member applies, every leader that begins to serve. Out: what breaks the promise, at
- * the moment at which it breaks; in the end, the history.
+ * Tracks the single commit order that an ensemble guarantees. It records every transaction that a server queues for its
+ * log, every transaction that a serving server applies, and every leader that starts to serve. It reports each
+ * violation when it happens, and provides the committed history at the end.
  */
 
 import { counterOf, epochOf, formatId } from '../../../../src/core/model/zxid.ts';
@@ -13,22 +13,25 @@ import {
 import { decodeTransaction, encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 
-/** ZooDefs.OpCode.reconfig, as a transaction */
+/** The transaction type of ZooDefs.OpCode.reconfig. */
 const RECONFIG = 16;
 
 export interface Proposed {
   readonly txn: Transaction;
   readonly bytes: Buffer;
-  /** Simulated time at which its leader put it in line. */
+  /** The simulated time at which the leader queued the transaction for its log. */
   readonly atMs: number;
-  /** Who had it in its log at any time. */
+  /** The ids of all servers whose log has ever contained the transaction. */
   readonly holders: Set<bigint>;
 }
 
 export interface Established {
   readonly epoch: number;
   readonly sid: bigint;
-  /** Where the leader's log ended: everything up to there is history, nothing else before the epoch. */
+  /**
+   * The last zxid in the leader's log when the epoch began. Transactions of earlier epochs are committed up to this
+   * zxid, and discarded after it.
+   */
   readonly start: bigint;
 }
 
@@ -36,12 +39,12 @@ export class History {
   readonly proposed = new Map<bigint, Proposed>();
   readonly #established: Established[] = [];
   readonly #applied = new Set<bigint>();
-  /** With which configuration the leader of an epoch began. */
+  /** The configuration with which the leader of each epoch started. */
   readonly #beganWith = new Map<number, Membership>();
   readonly #membership: Membership;
   readonly #fail: (what: string) => void;
 
-  /** @param membership until it is reconfigured */
+  /** @param membership The initial configuration, which applies until the first reconfiguration. */
   constructor(membership: Membership, fail: (what: string) => void) {
     this.#membership = membership;
     this.#fail = fail;
@@ -51,7 +54,10 @@ export class History {
     return this.#established;
   }
 
-  /** Entries on their way to a member's log, as they are in the file. */
+  /**
+   * Records the entries that are being appended to a server's transaction log. `bytes` is in the format of the log
+   * file.
+   */
   appended(sid: bigint, bytes: Uint8Array, nowMs: number): void {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     for (let at = 0; at < bytes.length;) {
@@ -61,7 +67,7 @@ export class History {
     }
   }
 
-  /** A leader begins to serve. */
+  /** Records that a leader has started to serve a new epoch. */
   began({ epoch, sid, start }: Established): void {
     if (this.#established.some((other) => other.epoch === epoch))
       this.#fail(`epoch ${epoch} has two leaders; ${sid} is the second`);
@@ -73,10 +79,11 @@ export class History {
   }
 
   /**
-   * A leader that stays has put a configuration into force; with the first one its epoch begins.
+   * Records that a leader has activated a configuration and remains the leader. The first such configuration is the one
+   * with which its epoch starts.
    *
-   * It may be one whose transaction is not part of the history: who has seen it proposes it with NEWLEADER, to a quorum
-   * of both (Leader.lead).
+   * The configuration's transaction need not be part of the history: a leader that has seen it proposes it with
+   * NEWLEADER to a quorum of both the old and the new configuration (Leader.lead).
    */
   introduced(sid: bigint, membership: Membership): void {
     const epoch = this.#established.findLast((one) => one.sid === sid)?.epoch;
@@ -89,7 +96,11 @@ export class History {
       this.#fail(`${sid} leads epoch ${epoch} with the configuration ${formatId(version)}, which nobody proposed`);
   }
 
-  /** A member that serves clients applied a transaction. @param before what its tree had */
+  /**
+   * Records and checks a transaction that a serving server has applied.
+   *
+   * @param before The last zxid of the server's tree before this transaction.
+   */
   applied(sid: bigint, txn: Transaction, before: bigint): void {
     const { zxid } = txn.header;
     const known = this.proposed.get(zxid);
@@ -105,7 +116,7 @@ export class History {
     this.#applied.add(zxid);
   }
 
-  /** Everything that was committed up to a transaction, in order. */
+  /** Returns all committed transactions up to the zxid `upTo`, in order. */
   committed(upTo: bigint): Proposed[] {
     return [...this.proposed]
       .filter(([zxid]) => zxid <= upTo && this.#cutBefore(zxid) === undefined)
@@ -113,7 +124,10 @@ export class History {
       .map(([, proposed]) => proposed);
   }
 
-  /** Whether a server may say that its tree stands here, although no transaction has this zxid. */
+  /**
+   * Whether the zxid is 0 or the start of an established epoch. A server may report such a zxid although no transaction
+   * has it.
+   */
   isBeginning(zxid: bigint): boolean {
     return zxid === 0n || (counterOf(zxid) === 0 && this.#established.some(({ epoch }) => epoch === epochOf(zxid)));
   }
@@ -127,7 +141,10 @@ export class History {
     else this.#fail(`${sid} logs another ${formatId(zxid)} than was logged before`);
   }
 
-  /** By the configuration that was proposed last, or with which a later epoch began. */
+  /**
+   * Whether the holders form a quorum of the configuration in effect for this zxid: the one that was proposed last, or
+   * a newer one with which an epoch started.
+   */
   #hasQuorum(zxid: bigint, holders: ReadonlySet<bigint>): boolean {
     let newest = this.#membership;
     for (const [epoch, membership] of this.#beganWith) {

@@ -1,6 +1,6 @@
 /**
- * Judges what the clients wrote down by the history of commits: the history is played once more on the simplest of
- * trees, and every answer must be what that tree says at the answer's zxid. Out: what does not fit.
+ * Verifies what the clients recorded against the commit history. The history is replayed on a minimal reference tree,
+ * and every reply must match the state of that tree at the reply's zxid. Each mismatch is reported as a violation.
  */
 
 import { formatId } from '../../../../src/core/model/zxid.ts';
@@ -20,15 +20,15 @@ export interface Case {
   readonly history: History;
   readonly committed: readonly Proposed[];
   readonly clients: readonly EnsembleClient[];
-  /** The epoch in which a connection was taken. */
+  /** Returns the epoch in which a server accepted the connection. */
   readonly epochOf: (wire: number) => number;
-  /** Whether sessions begin without a transaction, and most end without one. */
+  /** Whether local sessions are enabled. Sessions then start without a transaction, and most also end without one. */
   readonly localSessions: boolean;
-  /** Whether so much time had passed at a moment that a session may have expired. */
+  /** Whether the session had been silent for long enough at `atMs` that it was allowed to expire. */
   readonly mayExpire: (sessionId: bigint, atMs: number) => boolean;
 }
 
-/** What the history came to. */
+/** The tree and the open sessions after the whole history has been replayed. */
 export interface Outcome {
   readonly tree: SimpleTree;
   readonly openSessions: ReadonlySet<bigint>;
@@ -55,7 +55,10 @@ export function judge(facts: Case, fail: (what: string) => void): Outcome {
   return { tree: replay.tree, openSessions: replay.open };
 }
 
-/** Nothing invented, nothing twice, and a client's writes in the order in which it made them. */
+/**
+ * Checks that every committed write was requested by a client, was committed only once, and is in the order in which
+ * its client sent it.
+ */
 function judgeWriters({ committed, clients }: Case, fail: (what: string) => void): void {
   const asked = new Map<string, Call>();
   for (const { calls } of clients) for (const call of calls) asked.set(`${call.sessionId} ${call.xid}`, call);
@@ -80,7 +83,7 @@ function judgeWriters({ committed, clients }: Case, fail: (what: string) => void
     if (takesEffect(body)) last.set(sessionId, Math.max(cxid, last.get(sessionId) ?? 0));
   }
   for (const { calls, name } of clients) {
-    // On one connection what comes later is done only if what came before was decided.
+    // On one connection, a write may be committed only if all earlier writes of that connection are in the history.
     const missing = new Set<number>();
     for (const {
       asked: { writes },
@@ -96,7 +99,10 @@ function judgeWriters({ committed, clients }: Case, fail: (what: string) => void
   }
 }
 
-/** The end of a local session is none, and nobody but its server can tell which one is. */
+/**
+ * Whether the call must produce a transaction. Closing a local session produces none, and only the session's server
+ * knows whether it is local.
+ */
 function isTransaction({ asked: { writes, kind } }: Call, localSessions: boolean): boolean {
   return writes === true && !(localSessions && kind === 'close');
 }
@@ -140,7 +146,10 @@ function isWhatWasAsked({ asked }: Call, body: TxnBody): boolean {
   }
 }
 
-/** Writes take effect between question and answer; a read behind a sync sees what was acknowledged before the sync. */
+/**
+ * Checks that each write takes effect between its request and its reply, and that a read after a sync sees all writes
+ * that were acknowledged before the sync.
+ */
 function judgeOrder(
   { clients, epochOf, committed, localSessions }: Case,
   calls: readonly Call[],
@@ -181,7 +190,7 @@ function judgeOrder(
         `${call.asked.kind} ${call.asked.path} is ${formatId(own)}, and ${formatId(newest)} was acknowledged before it was asked for`,
       );
     if (call.asked.kind !== 'sync' || call.answered === null) continue;
-    // A leader that does not know yet that another one was elected may answer from before that.
+    // A deposed leader that has not yet noticed the new election may reply with a state from before that election.
     const epoch = epochOf(call.connection.wire);
     for (const [of, zxid] of newestOfEpoch) {
       if (of <= epoch && zxid > call.zxid)
@@ -250,7 +259,7 @@ class Replay {
       this.#fail(`the digest that ${formatId(zxid)} carries is not that of the history`);
   }
 
-  /** Judges reads that were answered before a transaction; null: all that are left. */
+  /** Checks the reads whose reply has a zxid below `zxid`. With null, checks all remaining reads. */
   answersUpTo(zxid: bigint | null): void {
     for (; this.#at < this.#reads.length; this.#at++) {
       const call = this.#reads[this.#at] as Call;
@@ -277,7 +286,7 @@ class Replay {
     }
   }
 
-  /** Refused, and why, or not: what the tree before it says. */
+  /** Checks that the write succeeded or was rejected as the state of the tree before it requires. */
   #decision({ asked: { kind, path, version, sequential } }: Call, { header: { zxid }, body }: Transaction): void {
     const err = body.type === -1 ? body.err : 0;
     const node = this.tree.nodes.get(path);
@@ -359,7 +368,10 @@ function statOf(body: Buffer, at: number, due: Stat): boolean {
   );
 }
 
-/** The event comes before any answer that knows of the change, and only if there was one. */
+/**
+ * Checks that a watch event arrives before any reply that reflects the change, and that it arrives only if there was a
+ * change.
+ */
 function judgeWatch(
   client: EnsembleClient,
   { kind, path, since, seenBefore, fired, seenAfter }: WatchRecord,

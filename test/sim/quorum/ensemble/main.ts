@@ -1,7 +1,8 @@
 /**
- * The simulator as a program: `node sim.mjs FROM COUNT STRIDE` runs seeds and prints one JSON line each (scripts/sim.mjs).
- * SIM_FAULTS=0,3,5 keeps only those faults of the plan; SIM_LOGS=1 puts the members' logs into the trace.
- * SIM_OLD=1 makes one member older than the others (old-member.ts).
+ * The entry point of the simulator: `node sim.mjs FROM COUNT STRIDE` runs the seeds and prints one JSON line for each.
+ *
+ * SIM_FAULTS=0,3,5 keeps only those faults of the plan. SIM_LOGS=1 adds the servers' logs to the trace. SIM_OLD=1 makes
+ * one server act as an older release.
  */
 
 import { runEnsemble, type EnsembleReport } from './ensemble-world.ts';

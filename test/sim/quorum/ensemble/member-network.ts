@@ -1,4 +1,4 @@
-/** The ports of a simulated member: elections, the leader port, and clients, all on the simulated network. */
+/** Implements the election, quorum and client ports of a simulated server on the simulated network. */
 
 import type { Listener, SocketHandler } from '../../../../src/server/clients/listener.ts';
 import type { ElectionNetwork, QuorumNetwork } from '../../../../src/server/peer/quorum-network.ts';
@@ -18,7 +18,7 @@ export interface MemberPlace {
 
 const NOBODY: SimHandler = { onData: () => undefined, onClose: () => undefined };
 
-/** @param voters so many of them vote, the others observe */
+/** @param voters The number of servers, from the start of `sids`, that are voters. The others are observers. */
 export function membershipOf(sids: readonly number[], voters: number): Membership {
   return makeMembership(
     sids.map((sid, i) => ({
@@ -34,12 +34,15 @@ export function membershipOf(sids: readonly number[], voters: number): Membershi
 
 type Accept = (socket: CarriedSocket) => SocketHandler | null;
 
-/** @param at its host is passed over: a member listens where it lives */
+/**
+ * @param at The port to listen on. Any host in it is ignored, because a simulated server always listens on its own
+ *   host.
+ */
 export function listenAt(place: MemberPlace, at: { readonly port: number }, accept: Accept): Promise<Listener> {
   const { host, scheduler, network, enter } = place;
   const stop = network.listen(host, at.port, (socket) => {
     const carried = new CarriedSocket(scheduler, socket, enter);
-    // The kernel accepts at once; the process learns of it when it runs.
+    // The kernel accepts the connection immediately. The process learns of it when it next runs.
     enter(() => {
       const handler = accept(carried);
       if (handler === null) carried.destroy();

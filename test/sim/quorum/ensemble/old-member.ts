@@ -1,21 +1,21 @@
 /**
- * A member that is older than the others: it cannot read what a reconfiguration made (planted.ts puts the question into
- * the reader of configurations). Out: whose turn it is, for that reader.
+ * Simulates a server of an older release, which cannot parse the configurations that reconfig produces.
+ * OLD_MEMBER_PATCHES inserts a call to `refuseForOld` into the configuration parser.
  */
 
 import { ConfigError } from '../../../../src/server/config/config-error.ts';
 
 let isOld = (): boolean => false;
 
-/** @param next whether it is such a member's turn */
+/** @param predicate Returns whether the server that is currently running is the old one. */
 export function askWhetherOld(next: () => boolean): void {
   isOld = next;
 }
 
-/** The version of the ensemble's first configuration is the beginning of an epoch. */
+/** The version of an ensemble's first configuration is the start of an epoch, so its low 32 bits are zero. */
 const FIRST = /version=[0-9a-f]+0{8}$/;
 
-/** @throws ConfigError for an old member, from the first reconfiguration on */
+/** @throws ConfigError if the old server is running and `text` is not the ensemble's first configuration. */
 export function refuseForOld(text: string): void {
   if (isOld() && !FIRST.test(text)) throw new ConfigError('a later version has made it');
 }

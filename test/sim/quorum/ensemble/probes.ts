@@ -1,6 +1,6 @@
 /**
- * Where the simulation looks into members: at what is applied, and at where an epoch begins. Which member it is follows
- * from whose turn it is: everything that happens in a process happens between two steps of the simulation.
+ * Patches the server classes so that the simulation can observe applied transactions and the start of each epoch. Only
+ * one server runs in each step of the simulation, so every observation belongs to the server that is currently running.
  */
 
 import { epochOf, formatId } from '../../../../src/core/model/zxid.ts';
@@ -16,22 +16,22 @@ import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import type { Life } from './sim-member.ts';
 
 export interface Watcher {
-  /** Whose turn it is. */
+  /** Returns the server process that is running in the current step. */
   current(): Life | null;
   applied(life: Life, database: ZkDatabase, txn: Transaction, before: bigint): void;
   began(life: Life, epoch: number, start: bigint): void;
-  /** A leader that stays has put a configuration into force. */
+  /** Called when a leader activates a configuration and remains the leader. */
   introduced(life: Life, membership: Membership): void;
-  /** A leader told a learner where to begin. */
+  /** Called when a leader sends DIFF, TRUNC or SNAP to a learner. */
   synchronised(how: 'diff' | 'trunc' | 'snap'): void;
-  /** Leader and learner broke a rule of what they say to each other. */
+  /** Called when a leader or a learner violates the replication protocol. */
   broken(what: string): void;
 }
 
 let watcher: Watcher | null = null;
 let installed = false;
 
-/** From here on this one is told; null for nobody. */
+/** Sets the listener that the probes report to, or removes it with null. Installs the probes on first use. */
 export function watchWith(next: Watcher | null): void {
   watcher = next;
   if (!installed) install();
@@ -83,7 +83,7 @@ function install(): void {
   const { step: learn } = Learner.prototype;
   Learner.prototype.step = function (this: Learner, input) {
     const effects = learn.call(this, input);
-    // A leader's stream has no hole: that a learner would notice one does not make it right.
+    // A leader's stream must have no gaps. A gap is a violation even if the learner detects it.
     if (effects.ended !== null && HOLES.test(effects.ended)) watcher?.broken(effects.ended);
     return effects;
   };
@@ -91,17 +91,21 @@ function install(): void {
 
 const HOLES = /not the next one|something is missing|before the leader said|said twice|is not awaited/;
 
-/** Where the logs of each leader's learners ended, by link. */
+/** For each leader, the last zxid in the log of each of its learners, by link. */
 const ends = new WeakMap<Leader, Map<LinkId, bigint>>();
 
-/** Never a TRUNC across an epoch, unless the learner goes on from where the leader ends (LearnerHandler.syncFollower). */
+/**
+ * Checks that a leader never sends a TRUNC across an epoch, unless it truncates the learner to its own last zxid
+ * (LearnerHandler.syncFollower).
+ */
 function look({ send }: LeaderEffects, endOf: ReadonlyMap<LinkId, bigint>): void {
   send.forEach(({ link, message }, i) => {
     const { kind } = message;
     if (kind !== 'diff' && kind !== 'trunc' && kind !== 'snap') return;
     watcher?.synchronised(kind);
     const end = endOf.get(link);
-    // Behind a proposal of the history comes its commit; behind one that is under way another one, or NEWLEADER.
+    // A proposal from the committed history is followed by its commit. An outstanding proposal is followed by another
+    // proposal or by NEWLEADER.
     const walked = send[i + 2]?.link === link && send[i + 2]?.message.kind === 'commit';
     if (kind !== 'trunc' || end === undefined || !walked) return;
     if (epochOf(message.zxid) !== epochOf(end))

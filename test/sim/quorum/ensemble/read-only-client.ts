@@ -1,6 +1,6 @@
 /**
- * A client that may read only, as long as there are faults: it asks servers whether they are read-only, and those that
- * are for reads and writes. In: time. Out: what a read-only server must not do.
+ * A client that allows read-only mode, and runs until the simulation stops its clients. It polls servers with `isro`,
+ * and sends reads and writes to those that are read-only. It reports anything that a read-only server must not do.
  */
 
 import { below, seededRandom, type Random } from '../../../../src/core/base/random.ts';
@@ -24,7 +24,7 @@ const CLIENT_PORT = 2181;
 const CONNECT_MS = 600;
 const NOT_READ_ONLY = -119;
 const NO_NODE = -101;
-/** Everything that is a write, or needs a leader. */
+/** Requests that write or need a leader, which a read-only server must reject. */
 const WRITES: readonly (readonly [number, Uint8Array])[] = [
   [1, ask.create('/from-reader', 'x')],
   [1, ask.create('/from-reader', 'x', 1)],
@@ -43,9 +43,9 @@ const READS: readonly (readonly [number, Uint8Array])[] = [
 
 export class ReadOnlyClient {
   resting = false;
-  /** Answers of read-only servers. */
+  /** The number of replies received from read-only servers. */
   answers = 0;
-  /** Sessions of read-only servers: no transaction may name them. */
+  /** The sessions that read-only servers created. No transaction may contain one of these ids. */
   readonly #sessions = new Set<bigint>();
   readonly #parts: ReaderParts;
   readonly #random: Random;
@@ -56,7 +56,7 @@ export class ReadOnlyClient {
     this.#loop();
   }
 
-  /** Nothing that was proposed came from a read-only server's client. */
+  /** Checks that no proposed transaction came from a session of a read-only server. */
   judge({ proposed }: History): void {
     for (const {
       txn: {
@@ -81,7 +81,7 @@ export class ReadOnlyClient {
     });
   }
 
-  /** @param onData is told of everything that has come so far */
+  /** @param onData Called with all bytes that have been received so far. */
   #open(host: string, first: Uint8Array, onData: (bytes: Buffer, socket: SimSocket) => void): void {
     let received: Buffer = Buffer.alloc(0);
     this.#parts.network.connect(
@@ -122,7 +122,10 @@ export class ReadOnlyClient {
     });
   }
 
-  /** @returns whether a read-only server answers; meanwhile it may serve as any other */
+  /**
+   * @returns Whether the response came from a read-only server. The server may have returned to normal service since
+   *   the `isro` query.
+   */
   #welcome(payload: Buffer): boolean {
     if (payload.at(-1) !== 1) return false;
     this.#sessions.add(payload.readBigInt64BE(8));

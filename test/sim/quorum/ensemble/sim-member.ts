@@ -1,6 +1,6 @@
 /**
- * One simulated server: a disk that outlives it, and one life of its process after the other. Its clock runs a little
- * too fast or too slow; it can be killed, lose its power, or stand still. In: faults. Out: the real Member at work.
+ * One simulated server, which runs the real QuorumPeer. Its disk persists across restarts of its process, and its clock
+ * is slightly fast or slow. Faults can kill the process, cut its power or stall it.
  */
 
 import { below, seededRandom, type Random } from '../../../../src/core/base/random.ts';
@@ -26,29 +26,29 @@ export interface SimMemberParts {
   readonly scheduler: Scheduler;
   readonly network: SimNetwork;
   readonly random: Random;
-  /** What its zoo.cfg says at first. */
+  /** The initial configuration in the server's zoo.cfg. */
   readonly membership: Membership;
   readonly standaloneEnabled: boolean;
   readonly initLimit: number;
   readonly syncLimit: number;
-  /** Told before anything happens in a life of this member. */
+  /** Called each time before code runs in a process of this server. */
   readonly onEnter: (life: Life) => void;
   readonly onAppend: (member: SimMember, bytes: Uint8Array) => void;
-  /** A client's connection was taken in this epoch. */
+  /** Called when the server accepts a client connection, with the server's current epoch. */
   readonly onAccept: (wire: number, epoch: number) => void;
-  /** It does not come up again, or failed, although its disk did not. */
+  /** Called when the server fails, or cannot start, for a reason other than a disk error. */
   readonly onBroken: (what: string) => void;
   readonly note: (text: string) => void;
   readonly withLogs: boolean;
 }
 
-/** What one life of the process has. */
+/** The state of one server process, from its start until it crashes. */
 export interface Life {
   readonly of: SimMember;
   over: boolean;
   failed: boolean;
   member: QuorumPeer | null;
-  /** Found by the probes when it is opened. */
+  /** The probes set this field when the process opens its database. */
   stored: StoredDatabase | null;
   environment: QuorumPeerEnvironment | null;
 }
@@ -61,20 +61,20 @@ export class SimMember {
   readonly host: string;
   readonly observer: boolean;
   readonly disk: SimDisk;
-  /** Times of standing still, as [from, to] of simulated time. */
+  /** The periods in which the server was stalled, as [from, to] in simulated time. */
   readonly stalls: [number, number][] = [];
   life: Life | null = null;
-  /** Every operation of the disk takes its time until then. */
+  /** Disk operations are slow until this simulated time. */
   slowUntilMs = 0;
-  /** What its wall clock is ahead of others. */
+  /** The offset of this server's wall clock. */
   skewMs: number;
   starts = 0;
   readonly #parts: SimMemberParts;
   readonly #config: ZooCfg;
   readonly #rate: number;
-  /** What zoo.cfg names as the configuration in force, once it was reconfigured. */
+  /** The active configuration that the last reconfiguration saved to zoo.cfg, or null if there was none. */
   #saved: Membership | null = null;
-  /** The file beside it with the one that is proposed. */
+  /** The contents of the file next to zoo.cfg that holds the proposed configuration. */
   #next: string | null = null;
   #stalledUntilMs = 0;
   #backlog: (() => void)[] = [];
@@ -143,7 +143,10 @@ export class SimMember {
     );
   }
 
-  /** @param power whether the disk loses what was not synced @param silently nobody is told that the host is gone */
+  /**
+   * @param power Whether this is a power cut, in which the disk loses unsynced data.
+   * @param silently Whether the host disappears without its peers seeing their connections close.
+   */
   crash(power: boolean, silently: boolean): void {
     const { life } = this;
     if (life === null) return;
@@ -156,21 +159,24 @@ export class SimMember {
     else this.disk.killed();
   }
 
-  /** Begins anew with an empty disk. */
+  /** Restarts the server with an empty disk. */
   replaceDisk(): void {
     this.crash(true, false);
     this.disk.files.clear();
     this.start();
   }
 
-  /** Who is not in its configuration does not start. Operators give it one with its own line, as for its first start. */
+  /**
+   * Returns the configuration to start with. A server that is missing from its own configuration cannot start, so its
+   * line is added, as an operator would do.
+   */
   #known(): Membership {
     const { membership } = this.#parts;
     if (this.#saved === null || this.#saved.members.has(this.sid)) return this.#saved ?? membership;
     return makeMembership([...this.#saved.members.values(), membership.members.get(this.sid) as ServerSpec]);
   }
 
-  /** The process gets no processor for a while; what happens meanwhile waits in line. */
+  /** Gives the process no CPU time for `ms` milliseconds. Events that arrive in the meantime are queued. */
   stall(ms: number): void {
     const { scheduler } = this.#parts;
     const { life } = this;
@@ -180,7 +186,10 @@ export class SimMember {
     scheduler.after(ms, () => this.#catchUp(life));
   }
 
-  /** One after the other, so that each is followed by all that comes of it. */
+  /**
+   * Runs the queued events one per scheduler step, so that the consequences of each complete before the next one
+   * starts.
+   */
   #catchUp(life: Life): void {
     if (life.over) return;
     const next = this.#backlog.shift();
@@ -208,7 +217,7 @@ export class SimMember {
     life.failed = true;
     this.#parts.note(`${this.sid} stops: ${String(error)}`);
     if (!/ENOSPC|EIO/.test(String(error))) this.#parts.onBroken(`${this.sid} fails: ${String(error)}`);
-    // A process takes a moment to end, in which it must do no harm.
+    // A failed process takes a short time to exit, and must not violate any guarantee in that time.
     this.#parts.scheduler.after(below(this.#parts.random, 100), () => {
       if (life.over) return;
       this.crash(false, false);
@@ -227,7 +236,7 @@ export class SimMember {
 
   #environment(life: Life): QuorumPeerEnvironment {
     const { scheduler, network, random, onAccept } = this.#parts;
-    // What the life before asked for while it ended is over, too.
+    // Discard the disk operations that the previous process started while it was exiting.
     this.disk.killed();
     const storage = this.disk.open();
     const enter = (fn: () => void): void => this.#enter(life, fn);
@@ -274,7 +283,7 @@ export class SimMember {
     return {
       monotonicMs: () => bootMs + scheduler.nowMs * rate,
       wallMs: () => WALL_MS + this.skewMs + scheduler.nowMs * rate,
-      // A timer never fires before its time.
+      // The small addition ensures that rounding never makes a timer fire early.
       after: (delayMs, fn) => scheduler.after(delayMs / rate + 0.001, () => enter(fn)),
     };
   }

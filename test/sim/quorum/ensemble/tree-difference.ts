@@ -1,13 +1,13 @@
-/** A member's tree beside that of the history: where they differ, if they do. */
+/** Compares a server's tree with the tree that the commit history produces. */
 
 import { isDeepStrictEqual } from 'node:util';
 import { walkTree, type WalkedNode } from '../../../unit/ensemble/tree/walk.ts';
 
-/** The configuration stands in the tree without a transaction, at times that are each member's own. */
+/** Each server writes /zookeeper/config without a transaction and at its own time, so that znode cannot be compared. */
 const ofClients = (nodes: readonly WalkedNode[]): WalkedNode[] =>
   nodes.filter(({ path }) => path !== '/zookeeper/config');
 
-/** @returns the first node that differs, in words; null when none does */
+/** @returns A description of the first znode that differs, or null if the trees are equal. */
 export function treeDifference(tree: Parameters<typeof walkTree>[0], history: readonly WalkedNode[]): string | null {
   const own = ofClients(walkTree(tree));
   const due = ofClients(history);

@@ -1,4 +1,7 @@
-/** What simulated clients ask: a few nodes that everybody fights for, ephemerals, sequences, multis, syncs, watches. */
+/**
+ * Generates the requests of simulated clients: contended writes to a few znodes, ephemeral and sequential creates,
+ * multis, syncs and watches.
+ */
 
 import { below, type Random } from '../../../../src/core/base/random.ts';
 import { jute } from '../../../support/raw-client.ts';
@@ -20,47 +23,47 @@ export interface Asked {
     | 'setWatches';
   readonly path: string;
   readonly body: Buffer;
-  /** It becomes a transaction. */
+  /** Whether the request becomes a transaction. */
   readonly writes?: boolean;
   readonly data?: string;
-  /** -1 for any; with it, the answer tells whether somebody else was faster. */
+  /** The expected version, or -1 for any. With a version, the reply shows whether another client wrote first. */
   readonly version?: number;
   readonly sequential?: boolean;
-  /** Sets a watch of this kind if it is answered without an error. */
+  /** The kind of watch that the request sets if it succeeds. */
   readonly watch?: 'data' | 'child';
-  /** Comes behind a sync on the same connection. */
+  /** Whether the request follows a sync on the same connection. */
   readonly synced?: boolean;
 }
 
 const PATHS = ['/a', '/b', '/a/x', '/a/y', '/b/x', '/c', '/a/x/1'];
 
-/** Servers take a little more. */
+/** Slightly below the servers' limit. */
 const DATA_BYTES_MAX = 1_000_000;
 const LARGE_ONE_IN = 500;
 
-/** A value of any size: a large one is in pieces wherever it comes through. */
+/** Pads a value to a random size. A large value is split into chunks at every stage that it passes through. */
 const anySize = (random: Random, tag: string): string =>
   tag.padEnd(Math.min(DATA_BYTES_MAX, below(random, 2 ** (10 + below(random, 11)))), '.');
 const sized = (random: Random, tag: string): string => (below(random, LARGE_ONE_IN) === 0 ? anySize(random, tag) : tag);
 
-/** What a client leaves when it has nothing more to write: most of the tree, as a rule. */
+/** Returns the last write of a run. Its value is usually larger than the rest of the tree. */
 export const lastCall = (random: Random, tag: string): Asked => create('/last', anySize(random, tag), 0, 1);
 
-/** What clients may do to the configuration. */
+/** The reconfigurations that clients are allowed to request. */
 export interface Reconfigurable {
-  /** So many servers may have their roles changed; 0: none. */
+  /** The number of servers whose role may be changed. 0 disables reconfiguration. */
   readonly members: number;
-  /** The first of them; 1 when absent. */
+  /** The id of the first server whose role may be changed. The default is 1. */
   readonly from?: number;
-  /** They may leave, too. */
+  /** Whether those servers may also be removed from the ensemble. */
   readonly leave: boolean;
 }
 
 /**
- * One thing to ask, or several that belong together.
+ * Returns one random request, or several that belong together.
  *
- * @param sizes chance for the sizes of values alone
- * @param tag data that nobody else writes
+ * @param sizes A separate random source that is used only for the sizes of values.
+ * @param tag A unique value that no other request writes.
  */
 export function nextCall(
   random: Random,
@@ -127,7 +130,7 @@ function sync(path: string): Asked {
   return { type: 9, kind: 'sync', path, body: jute.string(path) };
 }
 
-/** A server joins, or changes its role; it stays where it is. */
+/** Returns the line for a server that joins or changes its role. The server's addresses never change. */
 const joining = (sid: number, role: string): string => `server.${sid}=n${sid}:2888:3888:${role};n${sid}:2181`;
 
 function reconfig(joins: string | null, leaves: string | null): Asked {

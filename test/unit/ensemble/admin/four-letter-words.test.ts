@@ -7,7 +7,7 @@ import { Harness } from '../server/harness.ts';
 
 const VERSION = `Zookeeper version: ${SERVER_VERSION}\n`;
 
-test('numbers as Java prints them', () => {
+test('formatJavaDouble formats numbers like Java', () => {
   expect([0, 1, 0.5, 1 / 3, 2.00004, 12.3456789].map(javaDouble)).toEqual([
     '0.0',
     '1.0',
@@ -18,8 +18,8 @@ test('numbers as Java prints them', () => {
   ]);
 });
 
-describe('the four-letter words', () => {
-  test('of a server with one session', async () => {
+describe('four-letter commands', () => {
+  test('reply in Apache\'s format on a server with one session', async () => {
     const harness = await Harness.start();
     const client = await harness.join({ timeoutMs: 5000 });
     const id = `0x${client.sessionId.toString(16)}`;
@@ -61,7 +61,7 @@ describe('the four-letter words', () => {
     expect(await harness.word('gtmk')).toBe('258');
   });
 
-  test('mntr', async () => {
+  test('include the server\'s metrics in mntr', async () => {
     const harness = await Harness.start();
     const client = await harness.join();
     await client.do(3, ask.read('/', true));
@@ -95,7 +95,7 @@ describe('the four-letter words', () => {
     });
   });
 
-  test('are refused unless they are listed', async () => {
+  test('are refused unless they are in the whitelist', async () => {
     const harness = await Harness.start({ config: { '4lw.commands.whitelist': 'srvr, ruok' } });
     expect(await harness.word('ruok')).toBe('imok');
     expect(await harness.word('mntr')).toBe('mntr is not executed because it is not in the whitelist.\n');

@@ -1,4 +1,4 @@
-/** The connections of a member outlive the epochs in which their requests were taken. */
+/** Tests that a member's client connections can outlive the epoch in which their requests were accepted. */
 
 import { expect, test } from 'vitest';
 import { ClientConnection, type ConnectionOwner } from '../../../../src/server/clients/client-connection.ts';
@@ -29,7 +29,7 @@ function connected(
   return { socket, connection };
 }
 
-test('a connection that is gone is kept as long as it may be answered', async () => {
+test('a closed connection stays registered until its outstanding requests are settled', async () => {
   const connections = new ClientConnections({ perAddress: 0, all: 0 });
   const { connection } = connected(connections, 2);
   connection.destroy();
@@ -41,7 +41,7 @@ test('a connection that is gone is kept as long as it may be answered', async ()
   expect(connections.newKey()).toBe(connection.key);
 });
 
-test('nothing is kept of a term that ends with requests in flight, however many there are', async () => {
+test('no connection leaks when terms repeatedly end with requests in flight', async () => {
   const connections = new ClientConnections({ perAddress: 0, all: 0 });
   const keys = new Set<number>();
   for (let term = 0; term < 5; term++) {
@@ -52,7 +52,7 @@ test('nothing is kept of a term that ends with requests in flight, however many 
     await settle();
     connections.abandonRequests();
     for (const { connection } of [here, late]) connection.end();
-    // What its last step has to say goes to nobody, and is not counted against it.
+    // A final reply for this connection is discarded and must not affect the request count.
     here.connection.outstanding--;
     await settle();
     for (const { connection } of [gone, here, late]) {

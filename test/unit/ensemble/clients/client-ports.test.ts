@@ -1,4 +1,4 @@
-/** Which ports are opened, with what, and what counts before a handshake is over. */
+/** Tests which client ports are opened, their TLS options, and the limits on unfinished handshakes. */
 
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
@@ -12,7 +12,7 @@ import { TestClock } from '../server/harness.ts';
 
 const stores = 'ssl.keyStore.location=/k.pem\nssl.trustStore.location=/t.pem\n';
 
-/** A machine on which port 7 is taken. */
+/** Opens the configured ports on a fake host where port 7 is already in use. */
 async function open(text: string) {
   const config = parseZooCfg(`dataDir=/d\n${text}`);
   const opened: (ListenOptions & { closed: boolean })[] = [];
@@ -51,7 +51,7 @@ const portsOf = (ports: ClientPorts | Error): ClientPorts => {
   return ports;
 };
 
-describe('ports for clients', () => {
+describe('ClientPorts', () => {
   test.each([
     ['clientPort=1', [[1, 'in the clear', false]]],
     [`secureClientPort=2\nsecureClientPortAddress=::1\n${stores}`, [[2, 'TLS', true]]],
@@ -70,7 +70,7 @@ describe('ports for clients', () => {
         [2, 'TLS', true],
       ],
     ],
-  ])('%j', async (text, expected) => {
+  ])('opens the ports configured by %j', async (text, expected) => {
     const { ports, opened, accepted } = await open(text);
     expect(
       opened.map(({ port, tls }, at) => [
@@ -83,13 +83,13 @@ describe('ports for clients', () => {
     expect(portsOf(ports).securePort).toBe(text.includes('secureClientPort=2') ? 2 : -1);
   });
 
-  test('when one cannot be opened the other is closed again', async () => {
+  test('closes the first port when the second cannot be opened', async () => {
     const { ports, opened } = await open(`clientPort=1\nsecureClientPort=7\n${stores}`);
     expect(ports).toBeInstanceOf(Error);
     expect(opened.map(({ closed }) => closed)).toEqual([true]);
   });
 
-  test('the port in the clear moves, or stays when it cannot', async () => {
+  test('moves the plaintext port, and keeps the old port if the new one is in use', async () => {
     const { ports, opened } = await open('clientPort=1');
     await portsOf(ports).move({ host: '127.0.0.1', port: 3 }, false);
     expect([portsOf(ports).port, opened.map(({ closed }) => closed)]).toEqual([3, [true, false]]);
@@ -97,7 +97,7 @@ describe('ports for clients', () => {
     expect([portsOf(ports).port, opened[1]?.closed]).toEqual([3, false]);
   });
 
-  test('a port for TLS opens later, with what there is for it, and either port closes', async () => {
+  test('opens a TLS port later with the configured stores, and closes the plaintext port', async () => {
     const { ports, opened } = await open(`clientPort=1\n${stores}`);
     await portsOf(ports).move({ host: '::', port: 4 }, true);
     await portsOf(ports).move(null, false);
@@ -115,7 +115,7 @@ describe('ports for clients', () => {
     ]);
   });
 
-  test('handshakes count among the connections of their address, and have a limit of their own', async () => {
+  test('counts TLS handshakes against the per-address limit and against their own limit', async () => {
     const { ports, opened, stats } = await open(
       `secureClientPort=2\nmaxClientCnxns=3\nnetty.server.outstandingHandshake.limit=4\n${stores}`,
     );

@@ -6,7 +6,7 @@ import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
 
 const base = 'dataDir=/data\nclientPort=2181\n';
 
-describe('properties text', () => {
+describe('parseJavaProperties', () => {
   test.each([
     ['a=1', { a: '1' }],
     ['a:1', { a: '1' }],
@@ -25,22 +25,22 @@ describe('properties text', () => {
     ['a=1\r\nb=2\rc=3', { a: '1', b: '2', c: '3' }],
     ['a=1\na=2', { a: '2' }],
     ['a=1\\', { a: '1' }],
-  ])('%j', (text, expected) => {
+  ])('parses %j', (text, expected) => {
     expect(Object.fromEntries(parseProperties(text))).toEqual(expected);
   });
 
-  test('a line of very many parts, without copying it for each', () => {
+  test('parses a value with many continuation lines without quadratic copying', () => {
     const parts = 200_000;
     expect(parseProperties(`a=${'  xxxxxxxx\\\n'.repeat(parts)}`).get('a')).toHaveLength(parts * 8);
   });
 
-  test('a broken escape', () => {
+  test('rejects a malformed Unicode escape', () => {
     expect(() => parseProperties('a=\\u12')).toThrow('malformed \\u escape');
   });
 });
 
-describe('zoo.cfg', () => {
-  test('has defaults for all but two keys', () => {
+describe('parseZooCfg', () => {
+  test('has defaults for every key except dataDir and clientPort', () => {
     expect(parseZooCfg(base)).toMatchObject({
       dataDir: '/data',
       dataLogDir: '/data',
@@ -57,7 +57,7 @@ describe('zoo.cfg', () => {
     });
   });
 
-  test('reads what is set', () => {
+  test('reads the configured values', () => {
     const text = `${base}tickTime = 500
 dataLogDir=/logs
 clientPortAddress=127.0.0.1
@@ -89,7 +89,7 @@ snapCount=7
       snapRetainCount: 3,
       purgeIntervalMs: 86_400_000,
     });
-    // As in Apache's server, the file wins over -D.
+    // As in Apache's server, zoo.cfg takes precedence over -D options.
     expect(Object.fromEntries(cfg.properties)).toEqual({
       'zookeeper.snapCount': '7',
       'zookeeper.skipACL': 'yes',
@@ -97,7 +97,7 @@ snapCount=7
     });
   });
 
-  test("takes numbers below 0 for no limit and for off where Apache's server does", () => {
+  test('treats negative numbers as unlimited or disabled where Apache\'s server does', () => {
     expect(
       parseZooCfg(`${base}maxClientCnxns=-1\nautopurge.purgeInterval=-1\nautopurge.snapRetainCount=-1`),
     ).toMatchObject({ maxClientCnxns: 0, purgeIntervalMs: 0, snapRetainCount: 3 });
@@ -110,7 +110,7 @@ snapCount=7
     ['1500ms', 1_500],
     ['2d', 172_800_000],
     ['0m', 0],
-  ])('reads autopurge.purgeInterval=%s as from 3.10 on', (text, purgeIntervalMs) => {
+  ])('reads autopurge.purgeInterval=%s like ZooKeeper 3.10', (text, purgeIntervalMs) => {
     expect(parseZooCfg(`${base}autopurge.purgeInterval=${text}`)).toMatchObject({ purgeIntervalMs });
   });
 
@@ -137,25 +137,25 @@ snapCount=7
     [`${base}dynamicConfigFile=x`, 'dynamicConfigFile: not supported yet'],
     [`${base}multiAddress.enabled=true`, 'multiAddress.enabled=true: not supported yet'],
     [`${base}localSessionsEnabled=perhaps`, 'localSessionsEnabled=perhaps: true or false'],
-  ])('refuses %j', (text, message) => {
+  ])('rejects %j', (text, message) => {
     expect(() => parseZooCfg(text)).toThrow(message);
   });
 
-  test('lets switches of missing parts stand as long as they are off', () => {
+  test('accepts the flags of unsupported features when they are off', () => {
     expect(() =>
       parseZooCfg(`${base}sslQuorum=false\nadmin.enableServer=false\nlocalSessionsEnabled=false`),
     ).not.toThrow();
   });
 });
 
-describe('comments behind values', () => {
-  test('are found in every key but passwords', () => {
+describe('trailing comments in values', () => {
+  test('are detected in every key except passwords', () => {
     const text =
       '# c\ndataDir=/d # data\nclientPort=2181\t# clients\nssl.keyStore.password=a #b\na=b#c\nserver.1=h:1:2 # one\n';
     expect(keysWithComments(text)).toEqual(['dataDir', 'clientPort', 'server.1']);
   });
 
-  test('are spoken of where they spoil a value', () => {
+  test('are mentioned in the error when they make a value invalid', () => {
     expect(withWordOnComments('clientPort=2181 # x: a whole number is needed')).toMatch(
       /needed\. .*comments have lines of their own$/,
     );
@@ -165,17 +165,17 @@ describe('comments behind values', () => {
   });
 });
 
-describe('settings', () => {
+describe('readServerSettings', () => {
   const settings = (entries: Record<string, string>) => readSettings(new Map(Object.entries(entries)));
 
-  test('may be hexadecimal, as Java reads properties', () => {
+  test('accepts hexadecimal numbers, as Java does', () => {
     expect(settings({ 'jute.maxbuffer': '0x200000' }).requestBytesMax).toBe(0x200000);
     expect(settings({ 'zookeeper.snapCount': ' #FF ' }).snapCount).toBe(255);
     expect(() => settings({ 'jute.maxbuffer': '0xg' })).toThrow('jute.maxbuffer=0xg: a whole number is needed');
     expect(() => settings({ 'jute.maxbuffer': '-0x200000' })).toThrow('must be between 1 ');
   });
 
-  test("have the defaults of Apache's server", () => {
+  test('uses the defaults of Apache\'s server', () => {
     expect(settings({})).toMatchObject({
       requestBytesMax: 0xfffff,
       globalOutstandingLimit: 1000,
@@ -195,7 +195,7 @@ describe('settings', () => {
     expect(settings({}).words).toEqual(new Set(['srvr']));
   });
 
-  test('read what is set', () => {
+  test('reads the configured values', () => {
     expect(
       settings({ 'jute.maxbuffer': '4194304', 'zookeeper.forceSync': 'no', 'zookeeper.snapCount': '0' }),
     ).toMatchObject({
@@ -210,14 +210,14 @@ describe('settings', () => {
     expect(settings({ 'zookeeper.4lw.commands.whitelist': 'ruok, *' }).words).toBe('all');
   });
 
-  test('name what is wrong', () => {
+  test('names the invalid key and value in its error', () => {
     expect(() => settings({ 'zookeeper.skipACL': 'perhaps' })).toThrow(
       'zookeeper.skipACL=perhaps: yes or no is needed',
     );
     expect(() => settings({ 'zookeeper.snapCount': 'x' })).toThrow('zookeeper.snapCount=x');
   });
 
-  test('local sessions are off unless asked for, and upgraded only if that is asked for as well', () => {
+  test('disables local sessions and their upgrading by default, and enables each separately', () => {
     expect(parseZooCfg(base)).toMatchObject({ localSessionsEnabled: false, localSessionsUpgradingEnabled: false });
     expect(parseZooCfg(`${base}localSessionsEnabled=true`)).toMatchObject({
       localSessionsEnabled: true,

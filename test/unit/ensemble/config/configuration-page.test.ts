@@ -1,4 +1,7 @@
-/** docs/server-configuration.md says of every key what its row does: `-u` writes the page's tables anew. */
+/**
+ * Checks docs/server-configuration.md against the key tables in the code. Run vitest with `-u` to regenerate its
+ * tables.
+ */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -41,9 +44,9 @@ const STORES = ['ssl.', 'ssl.quorum.']
   .join('');
 const QUORUM = 'portUnification=true\nquorum.auth.enableSasl=true\n';
 const BASE = `dataDir=/data\nclientPort=2181\nadmin.enableServer=true\n${STORES}${QUORUM}`;
-/** Where a row stands for several keys. */
+/** A concrete example key for each row that describes a family of keys. */
 const EXAMPLES: Readonly<Record<string, string>> = { 'authProvider.N': 'authProvider.1', 'server.N': 'server.1' };
-/** Names that are whole as properties. */
+/** Keys whose system property has no `zookeeper.` prefix. */
 const WHOLE = new Set(['java.security.auth.login.config', 'jute.maxbuffer', 'readonlymode.enabled']);
 
 const keysOf = (of: (row: KeyRow) => boolean): readonly string[] =>
@@ -62,7 +65,7 @@ const REFUSED = [...refusedAlways((text) => text === null).keys()];
 const REFUSED_UNLESS = refusedAlways((text) => text === 'true' || text === 'false');
 const ONLY_CLASS = refusedAlways((text) => text?.includes('.') === true);
 
-/** So that readers look at everything that they know. */
+/** Enables every optional feature, so that the settings readers request all the keys that they know. */
 const SWITCHED_ON: readonly (readonly [string, string])[] = [
   ['zookeeper.admin.enableServer', 'true'],
   ['zookeeper.metricsProvider.className', 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'],
@@ -75,10 +78,10 @@ const SWITCHED_ON: readonly (readonly [string, string])[] = [
   ['zookeeper.ssl.quorum.keyStore.location', 'key.pem'],
   ['zookeeper.ssl.quorum.trustStore.location', 'trust.pem'],
 ];
-/** Asked for by other parts than the readers. */
+/** Properties that are read by code other than the settings readers. */
 const ASKED_ELSEWHERE = ['java.security.auth.login.config', 'zookeeper.client.portUnification'];
 
-/** Properties that the readers of the configuration ask for. */
+/** Returns the names of the properties that the settings readers request. */
 function honouredProperties(): ReadonlySet<string> {
   const asked = new Set(ASKED_ELSEWHERE);
   class Asked extends Map<string, string> {
@@ -100,7 +103,7 @@ function honouredProperties(): ReadonlySet<string> {
   return asked;
 }
 
-/** The page with its tables as the rows have them. */
+/** Returns the page with its tables regenerated from the code. */
 function written(): string {
   const tables = KEY_TABLES.map((table) =>
     table
@@ -116,7 +119,11 @@ function written(): string {
   );
 }
 
-/** As the server reads it. @throws ConfigError */
+/**
+ * Parses one setting in the same way as the server.
+ *
+ * @throws ConfigError if the server would reject the setting.
+ */
 function read(key: string, value: string): void {
   const { properties } = parseZooCfg(`${BASE}${key}=${value}\n`);
   readSettings(properties);
@@ -128,11 +135,11 @@ function read(key: string, value: string): void {
 }
 
 describe('docs/server-configuration.md', () => {
-  test('has the rows of the code', async () => {
+  test('matches the key tables in the code', async () => {
     await expect(written()).toMatchFileSnapshot('../../../../docs/server-configuration.md');
   });
 
-  test('names each key once', () => {
+  test('lists each key once', () => {
     const keys = rows.map(({ key }) => key);
     expect(keys.filter((key, at) => keys.indexOf(key) !== at)).toEqual([]);
     expect(keys.length).toBeGreaterThan(200);
@@ -141,7 +148,7 @@ describe('docs/server-configuration.md', () => {
     );
   });
 
-  test('calls honoured, or refused, what the code asks for', () => {
+  test('lists every key that the code reads, and marks no other key as honoured', () => {
     const asked = [...honouredProperties()].map((name) => name.replace(/^zookeeper\./, ''));
     const known = new Set(rows.map(({ key }) => key));
     expect([...asked, ...zooCfgKeys()].filter((key) => !known.has(key) && key !== 'authProvider.x509')).toEqual([]);
@@ -150,13 +157,13 @@ describe('docs/server-configuration.md', () => {
   });
 
   test.each(rows.filter(({ standard }) => standard !== null))(
-    '$key may have the value that it has without being set',
+    '$key accepts its documented default',
     ({ key, standard }) => {
       expect(() => read(key, standard ?? '')).not.toThrow();
     },
   );
 
-  test.each(keysThat('refused'))('%s is refused by name', (key) => {
+  test.each(keysThat('refused'))('%s is rejected with an error that says it is unsupported', (key) => {
     const complaints = ['true', 'false', 'x'].flatMap((value) => {
       try {
         read(key, value);
@@ -174,7 +181,7 @@ describe('docs/server-configuration.md', () => {
     ).toBe(true);
   });
 
-  test('says the same of what is accepted as the lists do', () => {
+  test('gives each key the same status as the code', () => {
     expect(new Set(keysThat('no effect'))).toEqual(new Set(WITHOUT_EFFECT));
     expect(ENSEMBLE_ONLY.filter((key) => !keysThat('ensemble').includes(key))).toEqual([]);
     const refused = keysThat('refused');
@@ -189,7 +196,7 @@ describe('docs/server-configuration.md', () => {
     ).toEqual([]);
   });
 
-  test('says that members heed what they read', () => {
+  test('marks exactly the member settings as ensemble-only', () => {
     const asked = new Set<string>();
     class Asked extends Map<string, string> {
       override get(name: string): string | undefined {
@@ -202,13 +209,13 @@ describe('docs/server-configuration.md', () => {
   });
 
   test.each(ENSEMBLE_ONLY.filter((key) => key !== 'leaderServes'))(
-    '%s is refused by name when it cannot be read',
+    'an invalid value of %s is rejected with an error that names the key',
     (key) => {
       expect(() => readMemberSettings(new Map([[WHOLE.has(key) ? key : `zookeeper.${key}`, 'x']]))).toThrow(`${key}=x`);
     },
   );
 
-  test('tells of what is set and can be done without, and of nothing else', () => {
+  test('only unsupported optional settings that are enabled cause a warning', () => {
     const told = (text: string): string[] =>
       leftOutProperties(parseZooCfg(`${BASE}${text}`).properties).map(({ key, value }) => `${key}=${value}`);
     expect(told('emulate353TTLNodes=true\nauthProvider.1=my.Provider\nbitHashCacheSize=5')).toEqual([
@@ -220,7 +227,7 @@ describe('docs/server-configuration.md', () => {
     ).toEqual([]);
   });
 
-  test('leaves no key of the list unknown, and a slip of the pen is', () => {
+  test('no documented key is reported as unknown, but a misspelled key is', () => {
     const known = new Set(zooCfgKeys());
     const properties = new Map(
       rows

@@ -3,8 +3,8 @@ import { checkJaas, saslLogin, saslUsers } from '../../../../src/server/config/j
 
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule';
 
-describe('the users of a JAAS file', () => {
-  test('are the user_ options of the section', () => {
+describe('SASL users in a JAAS file', () => {
+  test('are read from the user_ options of the section', () => {
     const text = `// a comment\nOther { x.y.Z optional a=b; };\nServer {\n ${MODULE} required /* one */ user_bob="b\\"c\\\\d" user_eve=plain other="x";\n};`;
     expect([...(saslUsers(text, 'Server', null) ?? [])]).toEqual([
       ['bob', 'b"c\\d'],
@@ -12,12 +12,12 @@ describe('the users of a JAAS file', () => {
     ]);
   });
 
-  test('a section that is not there means no SASL, an empty one a SASL without users', () => {
+  test('are null for a missing section and empty for a section without users', () => {
     expect(saslUsers(`Server { ${MODULE} required; };`, 'Client', null)).toBeNull();
     expect(saslUsers(`Server { ${MODULE} required; };`, 'Server', null)?.size).toBe(0);
   });
 
-  test("the property's password takes the place of the file's, for a super that is there", () => {
+  test('take the super password from the system property, if the file defines super', () => {
     expect(saslUsers(`Server { ${MODULE} required user_super="a"; };`, 'Server', 'b')?.get('super')).toBe('b');
     expect(saslUsers(`Server { ${MODULE} required; };`, 'Server', 'b')?.size).toBe(0);
   });
@@ -31,11 +31,11 @@ describe('the users of a JAAS file', () => {
     [`Server { ${MODULE} required user_a "x"; };`, 'where = is needed'],
     [`Server { ${MODULE} required user_a="x; };`, 'quote that is not closed'],
     [`Server { ${MODULE} required`, 'ends in the middle'],
-  ])('%s is refused', (text, why) => {
+  ])('are rejected for %s', (text, why) => {
     expect(() => saslUsers(text, 'Server', null)).toThrow(why);
   });
 
-  test("may stand in the options of Kafka's module", () => {
+  test('can be defined in the options of Kafka\'s PlainLoginModule', () => {
     const text =
       'Server { org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="b" user_a="b"; };';
     expect([...(saslUsers(text, 'Server', null) ?? [])]).toEqual([['a', 'b']]);
@@ -52,13 +52,13 @@ describe('the users of a JAAS file', () => {
       `Server {\n ${MODULE}\n user_a="b";\n};`,
       'line 3 of the JAAS file: user_a stands where a flag such as required is needed',
     ],
-  ])('say in which line a sign is missing: %j', (text, message) => {
+  ])('report the line of the syntax error in %j', (text, message) => {
     expect(() => checkJaas(text)).toThrow(message);
   });
 });
 
-describe('who a server is by a JAAS file', () => {
-  test('is username and password of the section', () => {
+describe('a server\'s login in a JAAS file', () => {
+  test('is read from the username and password of the section', () => {
     expect(saslLogin(`QuorumLearner { ${MODULE} required username="a" password="b c"; };`, 'QuorumLearner')).toEqual({
       user: 'a',
       password: 'b c',
@@ -72,7 +72,7 @@ describe('who a server is by a JAAS file', () => {
       'L { com.sun.security.auth.module.Krb5LoginModule required; };',
       'names com.sun.security.auth.module.Krb5LoginModule',
     ],
-  ])('%s is refused', (text, why) => {
+  ])('is rejected for %s', (text, why) => {
     expect(() => saslLogin(text, 'L')).toThrow(why);
   });
 });

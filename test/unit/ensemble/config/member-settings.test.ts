@@ -4,8 +4,8 @@ import { readMemberSettings } from '../../../../src/server/config/member-setting
 const read = (keys: Readonly<Record<string, string>>): ReturnType<typeof readMemberSettings> =>
   readMemberSettings(new Map(Object.entries(keys)));
 
-describe('settings of members', () => {
-  test('have Apache’s defaults', () => {
+describe('readMemberSettings', () => {
+  test('uses Apache’s defaults', () => {
     expect(read({})).toEqual({
       readOnlyMode: false,
       leaderServes: true,
@@ -26,7 +26,7 @@ describe('settings of members', () => {
     });
   });
 
-  test('read what is set', () => {
+  test('reads the configured values', () => {
     expect(
       read({
         'readonlymode.enabled': 'TRUE',
@@ -44,7 +44,7 @@ describe('settings of members', () => {
     });
   });
 
-  test('are kept in the bounds that Apache’s servers keep', () => {
+  test('applies the same bounds as Apache’s server', () => {
     expect(read({ 'zookeeper.commitLogCount': '7', 'zookeeper.snapshotSizeFactor': '1.5' }).sync).toMatchObject({
       commitLogCount: 500,
       snapshotSizeFactor: null,

@@ -1,4 +1,4 @@
-/** What zoo.cfg says of the connections between members: over TLS or in the clear, and who proves who they are. */
+/** Tests the zoo.cfg settings for TLS and SASL authentication between ensemble members. */
 
 import { describe, expect, test } from 'vitest';
 import { readQuorumSasl } from '../../../../src/server/config/quorum-sasl-settings.ts';
@@ -9,8 +9,8 @@ const read = <T>(reader: (properties: ReadonlyMap<string, string>) => T, keys: s
   reader(parseZooCfg(`dataDir=/data\nclientPort=2181\n${keys}`).properties);
 const STORES = 'ssl.quorum.keyStore.location=k.pem\nssl.quorum.trustStore.location=t.p12\n';
 
-describe('TLS between members', () => {
-  test('is off by itself, and the stores alone do not turn it on', () => {
+describe('quorum TLS', () => {
+  test('is off by default, even if key stores are configured', () => {
     expect(read(readQuorumTls, STORES)).toBeNull();
   });
 
@@ -18,11 +18,11 @@ describe('TLS between members', () => {
     ['sslQuorum=true', { callsOverTls: true, plainToo: false }],
     ['sslQuorum=true\nportUnification=true', { callsOverTls: true, plainToo: true }],
     ['portUnification=true', { callsOverTls: false, plainToo: true }],
-  ])('%j', (keys, expected) => {
+  ])('is enabled by %j', (keys, expected) => {
     expect(read(readQuorumTls, STORES + keys)).toMatchObject(expected);
   });
 
-  test('has its own stores and names, not those of the client port', () => {
+  test('uses its own stores and settings, not those of the client port', () => {
     const settings = read(
       readQuorumTls,
       `${STORES}sslQuorum=true\nssl.keyStore.location=client.pem\nssl.quorum.clientAuth=want\nssl.quorum.protocol=TLSv1.2`,
@@ -36,7 +36,7 @@ describe('TLS between members', () => {
     expect(settings).toMatchObject({ checksCalled: true, checksCallers: true, reverseLookup: true });
   });
 
-  test('hostnameVerification=false counts for callers too', () => {
+  test('applies hostnameVerification=false to incoming connections too', () => {
     expect(read(readQuorumTls, `${STORES}sslQuorum=true\nssl.quorum.hostnameVerification=false`)).toMatchObject({
       checksCalled: false,
       checksCallers: false,
@@ -54,17 +54,17 @@ describe('TLS between members', () => {
     [`sslQuorum=true\n${STORES}ssl.quorum.crl=true`, 'ssl.quorum.crl=true: not supported'],
     [`sslQuorum=true\n${STORES}ssl.quorum.protocol=SSLv3`, 'ssl.quorum.protocol'],
     ['sslQuorum=yes', 'sslQuorum=yes: true or false'],
-  ])('refuses %j', (keys, message) => {
+  ])('rejects %j', (keys, message) => {
     expect(() => read(readQuorumTls, keys)).toThrow(message);
   });
 });
 
-describe('SASL between members', () => {
-  test('is off by itself', () => {
+describe('quorum SASL', () => {
+  test('is off by default', () => {
     expect(read(readQuorumSasl, '')).toBeNull();
   });
 
-  test('has sections of its own in the JAAS file', () => {
+  test('uses its own JAAS sections, whose names are configurable', () => {
     expect(read(readQuorumSasl, 'quorum.auth.enableSasl=true')).toEqual({
       callerProves: false,
       demanded: false,
@@ -93,7 +93,7 @@ describe('SASL between members', () => {
       'quorum.auth.learnerRequireSasl must be true as well',
     ],
     ['quorum.auth.enableSasl=true\nquorum.auth.kerberos.servicePrincipal=zkquorum/h', 'not supported'],
-  ])('refuses %j', (keys, message) => {
+  ])('rejects %j', (keys, message) => {
     expect(() => read(readQuorumSasl, keys)).toThrow(message);
   });
 });

@@ -1,4 +1,4 @@
-/** Keys of TLS and of demanded authentication: what is read, and what is refused by name. */
+/** Tests how the settings for TLS and enforced authentication are read, and which are rejected. */
 
 import { describe, expect, test } from 'vitest';
 import { readClientPortSettings } from '../../../../src/server/config/client-port-settings.ts';
@@ -10,8 +10,8 @@ const properties = (keys: Record<string, string>) =>
 const stores = { 'ssl.keyStore.location': '/k.pem', 'ssl.trustStore.location': '/t.p12' };
 const tls = (keys: Record<string, string>) => readTlsSettings(properties({ ...stores, ...keys }));
 
-describe('TLS', () => {
-  test('defaults', () => {
+describe('readTlsSettings', () => {
+  test('applies the defaults', () => {
     expect(tls({})).toEqual({
       keyStore: { key: 'ssl.keyStore.location', location: '/k.pem', password: '', passwordPath: null },
       trustStore: { key: 'ssl.trustStore.location', location: '/t.p12', password: '', passwordPath: null },
@@ -24,7 +24,7 @@ describe('TLS', () => {
     });
   });
 
-  test('what is set', () => {
+  test('reads the configured values', () => {
     expect(
       tls({
         'ssl.keyStore.type': 'pkcs12',
@@ -71,11 +71,11 @@ describe('TLS', () => {
     [{ 'ssl.authProvider': 'mine' }, 'ssl.authProvider=mine: only x509'],
     [{ 'authProvider.x509': 'a.B' }, 'authProvider.x509=a.B: not supported'],
     [{ 'ssl.handshakeDetectionTimeoutMillis': 'x' }, 'ssl.handshakeDetectionTimeoutMillis=x: a whole number'],
-  ])('refuses %j', (keys, message) => {
+  ])('rejects %j', (keys, message) => {
     expect(() => tls(keys)).toThrow(message);
   });
 
-  test('keys of TLS count for nothing where no port speaks it', () => {
+  test('is not applied when no port uses TLS', () => {
     expect(
       readClientPortSettings({ secureClientPort: -1, properties: properties({ 'ssl.keyStore.location': '/k.jks' }) })
         .tls,
@@ -92,10 +92,10 @@ describe('TLS', () => {
   });
 });
 
-describe('demanded authentication', () => {
+describe('enforced authentication', () => {
   const schemes = (keys: Record<string, string>) => readSecuritySettings(properties(keys)).enforcedSchemes;
 
-  test('none, several, or SASL by the older property', () => {
+  test('requires no scheme, the listed schemes, or SASL if sessionRequireClientSASLAuth is set', () => {
     expect(schemes({ 'enforce.auth.schemes': 'digest' })).toBeNull();
     expect(schemes({ 'enforce.auth.enabled': 'true', 'enforce.auth.schemes': ' digest, sasl ' })).toEqual(
       new Set(['digest', 'sasl']),
@@ -109,7 +109,7 @@ describe('demanded authentication', () => {
     ).toEqual(new Set(['sasl']));
   });
 
-  test('what nobody can prove is refused', () => {
+  test('rejects a missing or unavailable scheme', () => {
     expect(() => schemes({ 'enforce.auth.enabled': 'true' })).toThrow('zookeeper.enforce.auth.schemes must be set');
     const settings = readSecuritySettings(
       properties({ 'enforce.auth.enabled': 'true', 'enforce.auth.schemes': 'ip,x509' }),

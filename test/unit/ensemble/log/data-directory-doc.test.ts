@@ -1,4 +1,4 @@
-/** docs/data-directory.md against the code: the settings with their defaults, and every refusal in its words. */
+/** Checks docs/data-directory.md against the code: the settings, their defaults and the text of each recovery error. */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -14,7 +14,7 @@ import { codecs, fileBytes, newDatabase, writeDirectory, type Written } from './
 
 const text = readFileSync(new URL('../../../../docs/data-directory.md', import.meta.url), 'utf8');
 
-/** The rows of the table below a heading, without its head. */
+/** Returns the rows of the table under a heading, without the header row. */
 function rowsBelow(heading: string): string[][] {
   const section = text.slice(text.indexOf(`## ${heading}`)).split('\n## ')[0] ?? '';
   const lines = section.split('\n').filter((line) => line.startsWith('|'));
@@ -39,7 +39,7 @@ function read(...lines: string[]): Read {
   return { settings: readSettings(properties), cfg };
 }
 
-describe('settings', () => {
+describe('the documented settings', () => {
   const rows = rowsBelow('Settings').flatMap(([keys, defaults = '']) =>
     words(keys).map((key, i) => ({
       key,
@@ -52,17 +52,17 @@ describe('settings', () => {
   );
   const other: Readonly<Record<string, string>> = { yes: 'no', false: 'true', none: 'gz' };
 
-  test('are all there', () => {
+  test('are all found in the table', () => {
     expect(rows.length).toBe(10);
   });
 
-  test.each(rows)('$key is $standard unless said otherwise', ({ key, standard }) => {
+  test.each(rows)('include $key with the default $standard', ({ key, standard }) => {
     expect(read(`${key}=${standard === 'none' ? '' : standard}`)).toEqual(read());
     expect(read(`${key}=${other[standard] ?? 77}`)).not.toEqual(read());
   });
 });
 
-/** A directory with two logs, and a snapshot at the end of them. */
+/** Writes a data directory with two logs and a snapshot of the final state. */
 async function full(): Promise<Written & { readonly newest: string }> {
   const written = await writeDirectory(10);
   written.log.roll();
@@ -80,7 +80,7 @@ const without = async (disk: MemoryDisk, ...names: string[]): Promise<MemoryDisk
   return disk;
 };
 
-/** By what the document says, as far as it is the same in all of them. */
+/** Ways to corrupt a data directory, keyed by a constant part of the documented error message. */
 const refusals: Readonly<Record<string, Spoil>> = {
   'Everything before that byte is sound': async ({ disk, newest }) => {
     await without(disk, newest);
@@ -126,13 +126,13 @@ const refusals: Readonly<Record<string, Spoil>> = {
   },
 };
 
-/** Refused where the two directories differ. */
+/** Misplaced files, which are errors when dataDir and dataLogDir differ. */
 const misplaced: Readonly<Record<string, (disk: MemoryDisk) => readonly [snapshots: MemoryDisk, logs: MemoryDisk]>> = {
   'lies in dataDir': (disk) => [disk, memoryDisk()],
   'lies in dataLogDir': (disk) => [memoryDisk(), disk],
 };
 
-/** What the document quotes, as a pattern. */
+/** Converts a documented message with placeholders to a regular expression. */
 function pattern(quoted: string): RegExp {
   const escaped = quoted
     .replace(/[()+*?[\]^$|\\]/g, '\\$&')
@@ -156,12 +156,12 @@ async function refusalOf(snapshots: MemoryDisk, logs: MemoryDisk): Promise<strin
   return (error as StorageError).message;
 }
 
-describe('refusals', () => {
+describe('the documented recovery errors', () => {
   const documented = rowsBelow('What is refused, and what to do').map(([quoted]) => words(quoted)[0] as string);
-  /** Said before the directory is opened (hosts/server). */
+  /** The server host reports the dataDir and myid errors before recovery starts, so they are excluded. */
   const ours = documented.filter((quoted) => !/^dataDir=|myid/.test(quoted));
 
-  test('each that is documented is one that is tried here', () => {
+  test('each have exactly one test case', () => {
     const tried = [...Object.keys(refusals), ...Object.keys(misplaced)];
     expect(ours.length).toBe(tried.length);
     for (const quoted of ours)
@@ -171,14 +171,14 @@ describe('refusals', () => {
       ).toHaveLength(1);
   });
 
-  test.each(Object.entries(refusals))('%s', async (key, spoil) => {
+  test.each(Object.entries(refusals))('match the real message for "%s"', async (key, spoil) => {
     const disk = await spoil(await full());
     const message = await refusalOf(disk, disk);
     const quoted = ours.find((row) => row.includes(key)) as string;
     expect(message).toMatch(pattern(quoted));
   });
 
-  test.each(Object.entries(misplaced))('%s', async (key, place) => {
+  test.each(Object.entries(misplaced))('match the real message for "%s"', async (key, place) => {
     const { disk, newest } = await full();
     const moved = await without(disk, ...(key === 'lies in dataDir' ? [] : ['log.1', 'log.b', newest]));
     const message = await refusalOf(...place(moved));
@@ -187,7 +187,7 @@ describe('refusals', () => {
   });
 });
 
-test('a torn end is kept under the name that is documented', async () => {
+test('recovery saves a torn log tail under the documented file name', async () => {
   const { disk } = await writeDirectory(40);
   const bytes = fileBytes(disk, 'log.1').slice();
   const entries = [...readLog('log.1', bytes)];

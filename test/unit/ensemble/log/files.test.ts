@@ -1,4 +1,4 @@
-/** Names of files, and which of them may go. */
+/** Tests the names of log and snapshot files, and which files a purge deletes. */
 
 import { describe, expect, test } from 'vitest';
 import {
@@ -15,8 +15,8 @@ import { snapshotChunks } from '../../../../src/server/log/snapshot-writer.ts';
 import { memoryDisk } from './memory-disk.ts';
 import { codecs, fileBytes, newDatabase, writeDirectory } from './writing.ts';
 
-describe('names', () => {
-  test('are hex, oldest first, and nothing else is taken for one', () => {
+describe('log and snapshot file names', () => {
+  test('are parsed as hex zxids and sorted oldest first, ignoring other files', () => {
     const names = [
       'log.a',
       'log.9',
@@ -39,7 +39,7 @@ describe('names', () => {
     expect(['snapshot.1', 'snapshot.1.gz', 'snapshot.1.snappy'].map(compressionOf)).toEqual([null, 'gz', 'snappy']);
   });
 
-  test('the covering logs begin with the last one that starts at or before the zxid', () => {
+  test('select the covering logs, from the last one that starts at or before the zxid', () => {
     const logs = logsOf(['log.1', 'log.5', 'log.9']);
     const covering = (zxid: bigint): string[] => logsCovering(logs, zxid).map(({ name }) => name);
     expect(covering(0n)).toEqual(['log.1', 'log.5', 'log.9']);
@@ -51,7 +51,7 @@ describe('names', () => {
 });
 
 describe('purge', () => {
-  test('keeps the newest whole snapshots and what they need, so that each still leads to the end', async () => {
+  test('keeps the newest valid snapshots and the logs needed to recover from each', async () => {
     const written = await writeDirectory(10);
     for (let round = 0; round < 5; round++) {
       await written.disk.writeWhole(
@@ -103,7 +103,7 @@ describe('purge', () => {
     expect(fileBytes(written.disk, 'log.34').length).toBeGreaterThan(0);
   });
 
-  test('fewer than three are never asked for', async () => {
+  test('rejects a retain count below three', async () => {
     await expect(purge(memoryDisk(), 2)).rejects.toMatchObject({ name: 'UsageError', code: 'BadRetainCount' });
     expect(await purge(memoryDisk(), 3)).toEqual([]);
   });

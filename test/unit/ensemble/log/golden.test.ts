@@ -1,4 +1,4 @@
-/** What an Apache 3.8.0 server left on its disk (test/vectors/disk), read by our code and compared with what kazoo saw. */
+/** Reads a data directory written by Apache ZooKeeper 3.8.0, and compares the result with the tree that kazoo read. */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -29,7 +29,7 @@ const tree = JSON.parse(new TextDecoder().decode(golden('tree.json'))) as {
   readonly ephemerals: readonly { readonly session: string; readonly paths: readonly string[] }[];
   readonly containers: readonly string[];
   readonly ttls: readonly string[];
-  /** Of the four-letter word `hash`. */
+  /** The output of the four-letter command `hash`. */
   readonly digests: readonly string[];
   readonly nodes: readonly GoldenNode[];
 };
@@ -61,8 +61,8 @@ function expectGolden(database: ZkDatabase): void {
   expect(database.digestMismatches).toBe(0);
 }
 
-describe("Apache's data directory", () => {
-  test('the log, replayed from the empty snapshot, gives the tree, and every digest on the way', async () => {
+describe('a data directory written by Apache', () => {
+  test('yields the tree and every intermediate digest when the log is replayed on the empty snapshot', async () => {
     const disk = memoryDisk({ 'snapshot.0': golden('empty-snapshot.0'), 'log.1': golden('log.1') });
     const recovered = await recover(disk, { newTarget, codecs });
     expect(recovered.txnsReplayed).toBe(tree.files.find(({ file }) => file === 'log.1')?.entries);
@@ -71,20 +71,20 @@ describe("Apache's data directory", () => {
     expectGolden(recovered.target);
   });
 
-  test('the snapshot gives the tree', async () => {
+  test('yields the tree from the snapshot alone', async () => {
     const recovered = await recover(memoryDisk({ 'snapshot.91': golden('snapshot.91') }), { newTarget, codecs });
     expect(recovered.txnsReplayed).toBe(0);
     expectGolden(recovered.target);
   });
 
-  test('the log file is read to its last byte before the padding', () => {
+  test('has its log read to the last byte before the padding', () => {
     const bytes = golden('log.1');
     const entries = [...readLog('log.1', bytes)];
     expect(entries.at(-1)?.end).toBe(tree.files.find(({ file }) => file === 'log.1')?.bytes);
     for (const { txn } of entries) expect(txn.digest === null, `zxid ${txn.header.zxid}`).toBe(txn.body.type === -1);
   });
 
-  test('every logged transaction is written byte for byte as Apache wrote it', () => {
+  test('has every transaction re-encoded byte for byte', () => {
     for (const { txn, bytes, offset } of readLog('log.1', golden('log.1'))) {
       expect(Buffer.from(encodeTransaction(txn)).toString('hex'), `at ${offset}`).toBe(
         Buffer.from(bytes).toString('hex'),
@@ -92,25 +92,25 @@ describe("Apache's data directory", () => {
     }
   });
 
-  test('the snapshot of an empty tree is written byte for byte as Apache writes it', () => {
+  test('matches our snapshot of an empty tree byte for byte', () => {
     const ours = Buffer.concat([...snapshotChunks(newTarget().snapshot())]);
     expect(ours.toString('hex')).toBe(Buffer.from(golden('empty-snapshot.0')).toString('hex'));
   });
 
-  test('a snapshot read and written again is the same', async () => {
+  test('has its snapshot re-encoded byte for byte', async () => {
     const { target } = await recover(memoryDisk({ 'snapshot.91': golden('snapshot.91') }), { newTarget, codecs });
     const ours = Buffer.concat([...snapshotChunks(target.snapshot())]);
     expect(ours.toString('hex')).toBe(Buffer.from(golden('snapshot.91')).toString('hex'));
   });
 
-  test.each(['gz', 'snappy'])('the snapshot in %s gives the tree', async (kind) => {
+  test.each(['gz', 'snappy'])('yields the tree from the %s snapshot', async (kind) => {
     const name = `snapshot.91.${kind}`;
     const recovered = await recover(memoryDisk({ [name]: golden(name) }), { newTarget, codecs });
     expect(recovered.snapshot).toBe(name);
     expectGolden(recovered.target);
   });
 
-  test.each(['gz', 'snappy'])('a damaged %s is refused by name, never half read', async (kind) => {
+  test.each(['gz', 'snappy'])('fails with SnapshotCorrupt and the file name if the %s snapshot is corrupt', async (kind) => {
     const name = `snapshot.91.${kind}`;
     const whole = golden(name);
     const flipped = whole.slice();
@@ -121,7 +121,7 @@ describe("Apache's data directory", () => {
     }
   });
 
-  test('a snapshot compressed in another way is refused by name', async () => {
+  test('fails with SnapshotUnsupported and the file name for an unknown compression', async () => {
     const attempt = recover(memoryDisk({ 'snapshot.91.zst': golden('snapshot.91') }), { newTarget, codecs });
     await expect(attempt).rejects.toMatchObject({ code: 'SnapshotUnsupported', file: 'snapshot.91.zst' });
   });

@@ -1,4 +1,6 @@
-/** A log read in pieces says the same as one read whole, wherever it is cut or spoiled. */
+/**
+ * Tests that streaming a log gives the same result as reading it from one buffer, even if it is truncated or corrupt.
+ */
 
 import { expect, test } from 'vitest';
 import { below, seededRandom } from '../../../../src/core/base/random.ts';
@@ -51,7 +53,7 @@ function setData(zxid: bigint, dataBytes: number): Uint8Array {
   );
 }
 
-/** Small entries, some larger than a piece, and room ahead. */
+/** A log with small entries, some entries larger than a stream chunk, and preallocated zeros at the end. */
 const log = Buffer.concat([
   logHeader(),
   ...Array.from({ length: 30 }, (_, i) => setData(BigInt(i + 1), i % 7 === 3 ? 3500 : 20 + i)),
@@ -59,7 +61,7 @@ const log = Buffer.concat([
 ]);
 const end = log.findLastIndex((byte) => byte !== 0) + 1;
 
-test('whole, empty, cut anywhere near its pieces', async () => {
+test('streamed and buffered reads agree on a log that is complete, empty or truncated near a boundary', async () => {
   expect((await inPieces(log)).entries.length).toBe(30);
   for (const length of [
     0,
@@ -86,7 +88,7 @@ test('whole, empty, cut anywhere near its pieces', async () => {
   }
 });
 
-test('spoiled by a seed', async () => {
+test('streamed and buffered reads agree on randomly corrupted logs', async () => {
   const random = seededRandom(5);
   const damaged = new Set<string>();
   for (let i = 0; i < 400; i++) {
@@ -114,7 +116,7 @@ test('spoiled by a seed', async () => {
   expect([...damaged].sort()).toEqual(['false', 'no', 'no log', 'true']);
 });
 
-test('zeros, and what is no log', async () => {
+test('streamed and buffered reads agree on files that are all zeros or are not logs', async () => {
   for (const bytes of [
     new Uint8Array(5000),
     Buffer.from('a text'),
@@ -124,7 +126,7 @@ test('zeros, and what is no log', async () => {
   }
 });
 
-test('a disk that refuses is named', async () => {
+test('readLogFile rejects with ReadFailed and the file name on an I/O error', async () => {
   const disk = { ...memoryDisk({ 'log.1': log }), size: () => Promise.reject(new Error('EIO')) };
   await expect(readLogFile(disk, 'log.1', () => undefined)).rejects.toMatchObject({
     code: 'ReadFailed',
@@ -132,7 +134,7 @@ test('a disk that refuses is named', async () => {
   });
 });
 
-test('zeros are told from the rest, however they lie in memory', () => {
+test('isAllZero finds a non-zero byte at every alignment and position', () => {
   const buffer = new Uint8Array(40);
   for (let from = 0; from < 8; from++) {
     for (let to = from; to < 40; to++) {

@@ -1,4 +1,4 @@
-/** The end of a log: what a crash leaves is told from what somebody or something did to it. */
+/** Tests that a torn write at the end of a log, which a crash can cause, is distinguished from later corruption. */
 
 import { describe, expect, test } from 'vitest';
 import { examineTail } from '../../../../src/server/log/log-tail.ts';
@@ -8,7 +8,7 @@ import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.
 const OFFSETS: number[] = [];
 const PAYLOAD_BYTES = 300;
 
-/** Twenty entries of some 400 bytes, and room ahead. */
+/** Builds a log with twenty entries of about 400 bytes, followed by preallocated zeros. */
 function log(): Uint8Array {
   const parts: Uint8Array[] = [logHeader()];
   let at = 16;
@@ -35,7 +35,7 @@ function damageOf(bytes: Uint8Array): { readonly whole: number; readonly damage:
 
 const at = (entry: number): number => OFFSETS[entry] as number;
 
-test('a log that simply ends is not damaged', () => {
+test('a log that ends after a complete entry is not reported as damaged', () => {
   const bytes = log();
   expect(damageOf(bytes)).toEqual({ whole: 20, damage: null });
   expect(damageOf(bytes.slice(0, at(20)))).toEqual({ whole: 20, damage: null });
@@ -43,7 +43,7 @@ test('a log that simply ends is not damaged', () => {
 });
 
 describe('a torn write', () => {
-  test('cut at any byte of the last entry', () => {
+  test('is detected when the last entry is truncated at any byte', () => {
     const bytes = log();
     for (let length = at(19) + 5; length < at(20); length++) {
       expect(damageOf(bytes.slice(0, length)), `cut to ${length}`).toMatchObject({ whole: 19, damage: { torn: true } });
@@ -53,7 +53,7 @@ describe('a torn write', () => {
     }
   });
 
-  test('any one lost sector of the last entries', () => {
+  test('is detected when any one sector of the last entries is lost', () => {
     for (let sector = Math.ceil(at(14) / 512); sector * 512 < at(20); sector++) {
       const bytes = log();
       bytes.fill(0, sector * 512, sector * 512 + 512);
@@ -64,8 +64,8 @@ describe('a torn write', () => {
   });
 });
 
-describe('what was written and changed afterwards is no torn write', () => {
-  test.each([3, 18, 19])('one bit of entry %i, wherever it is', (entry) => {
+describe('corruption that is not a torn write', () => {
+  test.each([3, 18, 19])('is detected for a flipped bit in any byte of entry %i', (entry) => {
     for (let byte = at(entry); byte < at(entry + 1); byte++) {
       const bytes = log();
       bytes[byte] = (bytes[byte] as number) ^ 0x10;
@@ -75,7 +75,7 @@ describe('what was written and changed afterwards is no torn write', () => {
     }
   });
 
-  test('a lost sector with more behind it than one batch', () => {
+  test('is detected for a lost sector that is followed by more than one batch', () => {
     const header = { sessionId: 1n, cxid: 1, timeMs: 5n, type: -1 };
     const entry = (zxid: bigint): Uint8Array =>
       logEntry(encodeTransaction({ header: { ...header, zxid }, body: { type: -1, err: -1 }, digest: null }));

@@ -1,4 +1,4 @@
-/** A disk in memory for tests: remembers what was synced, so that a power cut can be played. */
+/** An in-memory disk for tests. It tracks which bytes were synced, so that a test can simulate a power failure. */
 
 import type { Storage, StorageFile } from '../../../../src/server/log/storage.ts';
 
@@ -9,19 +9,19 @@ interface Content {
 
 export interface MemoryDisk extends Storage {
   readonly files: Map<string, Content>;
-  /** How often something was synced. */
+  /** The number of syncs so far. */
   readonly syncs: number;
-  /** Every write and sync from now on fails with this; null: the disk works again. */
+  /** Makes every later write and sync fail with `error`. Pass null to restore the disk. */
   failWith(error: Error | null): void;
-  /** Only what was synced is left. */
+  /** Discards everything that was not synced. */
   powerCut(): void;
-  /** Puts a whole, durable file there. */
+  /** Stores a complete file that is already durable. */
   put(name: string, bytes: Uint8Array): void;
 }
 
 const PIECE_BYTES = 1000;
 
-/** Real file systems answer later, never within the call. */
+/** Defers completion, because a real file system never completes within the call. */
 const later = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 export function memoryDisk(contents: Readonly<Record<string, Uint8Array>> = {}): MemoryDisk {
@@ -60,7 +60,7 @@ export function memoryDisk(contents: Readonly<Record<string, Uint8Array>> = {}):
     async *stream(name, from = 0) {
       await later();
       const { bytes } = get(name);
-      // Pieces so small that everything is cut somewhere.
+      // The chunks are small, so that records often span a chunk boundary.
       for (let at = from; at < bytes.length; at += PIECE_BYTES) yield bytes.slice(at, at + PIECE_BYTES);
     },
     async create(name, first) {

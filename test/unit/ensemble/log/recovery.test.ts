@@ -1,4 +1,4 @@
-/** Recovery: what a crash may leave, what somebody may have done to the files, and what must be refused. */
+/** Tests recovery from what a crash or manual changes leave on disk, and the states that recovery must reject. */
 
 import { describe, expect, test } from 'vitest';
 import { below, seededRandom } from '../../../../src/core/base/random.ts';
@@ -18,7 +18,7 @@ import { codecs, fileBytes, newDatabase, plain, writeDirectory, type Written } f
 const start = (disk: MemoryDisk, trustEmpty = false): Promise<Recovered<ZkDatabase>> =>
   recover(disk, { newTarget: newDatabase, codecs, trustEmpty });
 
-/** The state after the first transactions of a run. */
+/** Returns the database after the first `count` transactions of a test directory. */
 function stateAfter({ txns }: Written, count: number): ZkDatabase {
   const database = newDatabase();
   for (const txn of txns.slice(0, count)) database.replay(txn);
@@ -31,21 +31,21 @@ async function putSnapshot(disk: MemoryDisk, database: ZkDatabase): Promise<stri
   return name;
 }
 
-describe('a fresh directory', () => {
-  test('gives an empty state', async () => {
+describe('recovery from a new data directory', () => {
+  test('returns an empty database', async () => {
     const { target, ...rest } = await start(memoryDisk({ acceptedEpoch: new Uint8Array([49]) }));
     expect(rest).toEqual({ zxid: 0n, snapshot: null, txnsReplayed: 0, snapshotMs: 0, replayMs: 0, fresh: true });
     expect(target.tree.nodeCount).toBe(5);
   });
 
-  test('so does a first start that was cut short', async () => {
+  test('treats an interrupted first start as a fresh start', async () => {
     const { fresh } = await start(memoryDisk({ 'snapshot.0': new Uint8Array(200) }));
     expect(fresh).toBe(true);
   });
 });
 
-describe('the end of the log', () => {
-  test('cut at every byte of the last three entries, whole transactions are all there', async () => {
+describe('recovery from a torn log tail', () => {
+  test('keeps all complete transactions when the log is truncated at any byte of the last three entries', async () => {
     const written = await writeDirectory(40);
     const bytes = fileBytes(written.disk, 'log.1');
     const entries = [...readLog('log.1', bytes)];
@@ -62,7 +62,7 @@ describe('the end of the log', () => {
     }
   });
 
-  test('the log goes on in a new file after a torn end', async () => {
+  test('lets the log continue in a new file', async () => {
     const written = await writeDirectory(10);
     const bytes = fileBytes(written.disk, 'log.1');
     const last = [...readLog('log.1', bytes)][9];
@@ -80,7 +80,7 @@ describe('the end of the log', () => {
   });
 
   test.each([0, 5, 16, 30])(
-    'a last log of %i bytes, without a whole transaction, makes room for the next',
+    'removes a last log of %i bytes that has no complete transaction',
     async (length) => {
       const written = await writeDirectory(10);
       const entry = Buffer.concat([
@@ -105,8 +105,8 @@ function withZeros(bytes: Uint8Array, from: number): Uint8Array {
   return out;
 }
 
-describe('snapshots and logs together', () => {
-  test('the newest sound snapshot is the base, and an older one when it is broken', async () => {
+describe('recovery from snapshots and logs', () => {
+  test('uses the newest valid snapshot, and falls back to an older one if it is corrupt', async () => {
     const written = await writeDirectory(30);
     const name = await putSnapshot(written.disk, written.database);
     for (let i = 0; i < 5; i++) written.step();
@@ -121,7 +121,7 @@ describe('snapshots and logs together', () => {
     }
   });
 
-  test('several logs are read from the one that covers the snapshot', async () => {
+  test('replays the logs starting with the one that covers the snapshot', async () => {
     const written = await writeDirectory(10);
     for (let round = 0; round < 3; round++) {
       written.log.roll();
@@ -136,14 +136,14 @@ describe('snapshots and logs together', () => {
     expect(walkTree(target.tree)).toEqual(walkTree(written.database.tree));
   });
 
-  test('logs may lie elsewhere', async () => {
+  test('reads the logs from a separate directory', async () => {
     const written = await writeDirectory(10);
     const logs = memoryDisk({ 'log.1': fileBytes(written.disk, 'log.1') });
     await written.disk.remove('log.1');
     expect(await recover(written.disk, { newTarget: newDatabase, codecs, logs })).toMatchObject({ zxid: 10n });
   });
 
-  test('a new epoch begins with 1', async () => {
+  test('accepts a jump to counter 1 of a new epoch', async () => {
     const written = await writeDirectory(3);
     const log = new TxnLog(written.disk, { preallocateBytes: 0 });
     const header = { sessionId: 0n, cxid: 0, timeMs: 0n, type: -1 };
@@ -156,7 +156,7 @@ describe('snapshots and logs together', () => {
   });
 });
 
-describe('what is refused, by name', () => {
+describe('recovery fails with a specific error', () => {
   async function refusal(disk: MemoryDisk): Promise<StorageError> {
     const error: unknown = await start(disk).then(
       () => null,
@@ -166,7 +166,7 @@ describe('what is refused, by name', () => {
     return error as StorageError;
   }
 
-  test('logs without a snapshot, unless told to trust them', async () => {
+  test('for logs without a snapshot, unless snapshot.trust.empty is set', async () => {
     const written = await writeDirectory(5);
     await written.disk.remove('snapshot.0');
     expect(await refusal(written.disk)).toMatchObject({
@@ -176,7 +176,7 @@ describe('what is refused, by name', () => {
     expect(await start(written.disk, true)).toMatchObject({ zxid: 5n, snapshot: null, fresh: false });
   });
 
-  test('no sound snapshot among several', async () => {
+  test('when every snapshot is corrupt', async () => {
     const written = await writeDirectory(5);
     const name = await putSnapshot(written.disk, written.database);
     for (const file of ['snapshot.0', name]) written.disk.put(file, fileBytes(written.disk, file).slice(0, -3));
@@ -187,12 +187,12 @@ describe('what is refused, by name', () => {
     });
   });
 
-  test('a broken snapshot without any log', async () => {
+  test('for a corrupt snapshot without any log', async () => {
     const disk = memoryDisk({ 'snapshot.5': new Uint8Array(100) });
     expect(await refusal(disk)).toMatchObject({ code: 'SnapshotCorrupt', file: 'snapshot.5' });
   });
 
-  test('a log that is missing in the middle, at the start, or cut short before another', async () => {
+  test('when the first or a middle log is missing, or a middle log is truncated', async () => {
     const written = await writeDirectory(10);
     for (let round = 0; round < 2; round++) {
       written.log.roll();
@@ -218,7 +218,7 @@ describe('what is refused, by name', () => {
     });
   });
 
-  test('a changed byte in an entry, with file and offset and what to do', async () => {
+  test('for a changed byte in an entry, reporting the file, the offset and the remedy', async () => {
     const written = await writeDirectory(10);
     const bytes = fileBytes(written.disk, 'log.1').slice();
     const fifth = [...readLog('log.1', bytes)][4];
@@ -231,7 +231,7 @@ describe('what is refused, by name', () => {
     expect(error.message).toContain('needs a backup');
   });
 
-  test('an entry of a kind that is not known', async () => {
+  test('for an entry with an unknown transaction type', async () => {
     const written = await writeDirectory(3);
     const strange = Buffer.from(encodeTransaction({ ...(written.txns[2] as (typeof written.txns)[0]), digest: null }));
     strange.writeInt32BE(99, 28);
@@ -245,7 +245,7 @@ describe('what is refused, by name', () => {
     });
   });
 
-  test('a newest snapshot that cannot be used, when the log before it is gone as well', async () => {
+  test('when the newest snapshot is unusable and the log before it is missing', async () => {
     const written = await writeDirectory(10);
     written.log.roll();
     for (let i = 0; i < 10; i++) written.step();
@@ -263,7 +263,7 @@ describe('what is refused, by name', () => {
     expect(await start(written.disk)).toMatchObject({ zxid: 10n });
   });
 
-  test('logs in the directory of snapshots, and snapshots in that of logs', async () => {
+  test('for logs in the snapshot directory, or snapshots in the log directory', async () => {
     const { disk } = await writeDirectory(3);
     const other = memoryDisk();
     const both = (snapshots: MemoryDisk, logs: MemoryDisk): Promise<unknown> =>
@@ -274,7 +274,7 @@ describe('what is refused, by name', () => {
     expect(await both(disk, other)).toMatchObject({ zxid: 0n });
   });
 
-  test('a disk that cannot be written, when something has to be repaired', async () => {
+  test('when a repair is needed and the disk is read-only', async () => {
     const written = await writeDirectory(10);
     written.disk.failWith(new Error('EROFS: read-only file system'));
     expect(await refusal(written.disk)).toMatchObject({
@@ -284,7 +284,7 @@ describe('what is refused, by name', () => {
     });
   });
 
-  test('a disk that cannot be read', async () => {
+  test('when the disk cannot be read', async () => {
     const written = await writeDirectory(3);
     const broken = { ...written.disk, list: () => Promise.reject(new Error('EIO')) };
     await expect(recover(broken, { newTarget: newDatabase, codecs })).rejects.toMatchObject({
@@ -298,15 +298,15 @@ describe('what is refused, by name', () => {
     });
   });
 
-  test('a file that is no log', async () => {
+  test('for a log file with an invalid header', async () => {
     const written = await writeDirectory(3);
     written.disk.put('log.1', new TextEncoder().encode('this is a text, not a log'));
     expect(await refusal(written.disk)).toMatchObject({ code: 'LogCorrupt', offset: 0 });
   });
 });
 
-describe('a snapshot that cannot be written', () => {
-  test('is refused by name, and lets the tree go', async () => {
+describe('writeSnapshot on a failing disk', () => {
+  test('rejects with the file name and releases the snapshot source', async () => {
     const { disk, database } = await writeDirectory(20);
     const source = database.snapshot();
     let released = 0;
@@ -320,8 +320,8 @@ describe('a snapshot that cannot be written', () => {
   });
 });
 
-describe('random damage', () => {
-  test.each([1, 2, 3])('gives the right state or a StorageError, never anything else, seed %i', async (seed) => {
+describe('recovery after random corruption', () => {
+  test.each([1, 2, 3])('returns a valid state or throws StorageError (seed %i)', async (seed) => {
     const random = seededRandom(seed);
     const written = await writeDirectory(60, seed);
     await putSnapshot(written.disk, stateAfter(written, 30));

@@ -1,4 +1,4 @@
-/** Writing the log: bytes, group commit, rolling, room made ahead, failures, power cuts. */
+/** Tests TxnLog: file format, group commit, rolling, preallocation, disk failures and power failures. */
 
 import { describe, expect, test } from 'vitest';
 import { logEntry, readLog } from '../../../../src/server/log/log-format.ts';
@@ -17,8 +17,8 @@ const txn = (zxid: bigint): Uint8Array =>
 const zxids = (name: string, bytes: Uint8Array): bigint[] =>
   [...readLog(name, bytes)].map((entry) => entry.txn.header.zxid);
 
-describe('bytes', () => {
-  test('header, entry, zeros', async () => {
+describe('the log file', () => {
+  test('consists of the header, the entries and zero padding', async () => {
     const disk = memoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 64 });
     log.append(txn(0xabn), 0xabn);
@@ -34,7 +34,7 @@ describe('bytes', () => {
     expect(bytes.subarray(16 + entry.length).every((byte) => byte === 0)).toBe(true);
   });
 
-  test('the first file is as long as Apache’s, and grows by whole steps', async () => {
+  test('is preallocated to the same size as Apache’s, and grows in whole steps', async () => {
     const disk = memoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 65536 });
     log.append(txn(1n), 1n);
@@ -47,7 +47,7 @@ describe('bytes', () => {
     expect(zxids('log.1', fileBytes(disk, 'log.1')).length).toBe(1400);
   });
 
-  test('without room made ahead the file ends with its last entry', async () => {
+  test('ends with its last entry when preallocation is off', async () => {
     const disk = memoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 0 });
     log.append(txn(1n), 1n);
@@ -57,7 +57,7 @@ describe('bytes', () => {
 });
 
 describe('group commit', () => {
-  test('syncs that come while the disk is busy share the next one', async () => {
+  test('combines the syncs that are requested while the disk is busy', async () => {
     const disk = memoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 0 });
     const done: number[] = [];
@@ -75,7 +75,7 @@ describe('group commit', () => {
     expect(disk.syncs).toBe(2);
   });
 
-  test('never more than a thousand transactions wait for one sync', async () => {
+  test('includes at most 1000 transactions in one sync', async () => {
     const disk = memoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 0 });
     for (let zxid = 1n; zxid <= 2500n; zxid++) log.append(txn(zxid), zxid);
@@ -83,7 +83,7 @@ describe('group commit', () => {
     expect(disk.syncs).toBe(3);
   });
 
-  test('what a sync resolved survives a power cut, at every moment', async () => {
+  test('preserves every synced transaction across a power failure at any point', async () => {
     for (let cutAfter = 1; cutAfter < 40; cutAfter++) {
       const { disk, log, step, txns } = await writeDirectory(3);
       let durable = 3;
@@ -108,13 +108,13 @@ describe('group commit', () => {
   });
 });
 
-/** The same files on a disk that works. */
+/** Copies the files to a new disk that does not fail. */
 function healed(disk: ReturnType<typeof memoryDisk>): ReturnType<typeof memoryDisk> {
   return memoryDisk(Object.fromEntries([...disk.files].map(([name, { bytes }]) => [name, bytes])));
 }
 
-describe('rolling', () => {
-  test('the next transaction begins a new file, even while earlier ones wait', async () => {
+describe('log rolling', () => {
+  test('starts a new file with the next transaction, even while earlier ones are unsynced', async () => {
     const disk = memoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 0 });
     log.roll();
@@ -131,7 +131,7 @@ describe('rolling', () => {
     expect(zxids('log.3', fileBytes(disk, 'log.3'))).toEqual([3n]);
   });
 
-  test('at a size, when one is set', async () => {
+  test('happens automatically at the configured file size', async () => {
     const disk = memoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 0, fileBytesMax: 100 });
     for (let zxid = 1n; zxid <= 5n; zxid++) log.append(txn(zxid), zxid);
@@ -140,8 +140,8 @@ describe('rolling', () => {
   });
 });
 
-describe('failures', () => {
-  test('a disk that fails once fails for good', async () => {
+describe('TxnLog errors', () => {
+  test('every later sync fails after one disk failure', async () => {
     const disk = memoryDisk();
     const log = new TxnLog(disk);
     log.append(txn(1n), 1n);
@@ -163,7 +163,7 @@ describe('failures', () => {
     expect(zxids('log.1', fileBytes(disk, 'log.1'))).toEqual([1n]);
   });
 
-  test('transactions out of order are a bug', () => {
+  test('append throws for an out-of-order or empty transaction', () => {
     const log = new TxnLog(memoryDisk());
     log.append(txn(5n), 5n);
     expect(() => log.append(txn(5n), 5n)).toThrow('0x5 logged after 0x5');

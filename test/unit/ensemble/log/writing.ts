@@ -1,4 +1,4 @@
-/** Writes data directories for tests. */
+/** Creates in-memory data directories for tests. */
 
 import { seededRandom } from '../../../../src/core/base/random.ts';
 import { snapshotChunks } from '../../../../src/server/log/snapshot-writer.ts';
@@ -15,7 +15,7 @@ import { memoryDisk, type MemoryDisk } from './memory-disk.ts';
 export const newDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true });
 
 export const codecs = new SnapshotCodecs(nodeGzip);
-/** Plain, at once. */
+/** Options for writing an uncompressed snapshot. */
 export const plain = { compression: 'none', codecs } as const;
 
 export interface Written {
@@ -23,11 +23,11 @@ export interface Written {
   readonly database: ZkDatabase;
   readonly txns: readonly Transaction[];
   readonly log: TxnLog;
-  /** Makes, applies and appends one more, without syncing it. */
+  /** Generates, applies and appends one more transaction, without syncing it. */
   step(): void;
 }
 
-/** `snapshot.0` and a log of `count` transactions, all durable. */
+/** Creates a directory with `snapshot.0` and a log of `count` transactions, all synced. */
 export async function writeDirectory(count: number, seed = 1): Promise<Written> {
   const disk = memoryDisk();
   const database = newDatabase();

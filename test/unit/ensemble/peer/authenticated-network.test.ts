@@ -1,4 +1,4 @@
-/** The leader port of members that prove who they are: who gets through, and that nobody holds it open. */
+/** Tests authentication on the leader port: which peers are accepted, and that no peer can keep the listener open. */
 
 import { describe, expect, test } from 'vitest';
 import type { ClientSocket, SocketHandler } from '../../../../src/server/clients/listener.ts';
@@ -10,7 +10,7 @@ const NO_BYTES = new Uint8Array(0);
 const RIGHT = 1;
 const WRONG = 2;
 
-/** One byte decides. */
+/** Creates a fake exchange in which the first byte decides whether authentication succeeds. */
 const exchange = (): AuthExchange => ({
   begin: () => ({ send: [], end: null }),
   push: (chunk) => ({
@@ -95,8 +95,8 @@ const guest = (heard: number[][]): SocketHandler => ({
   onClose: () => void heard.push([-1]),
 });
 
-describe('a port that is listened on', () => {
-  test('hands on who has proved who it is, with what came behind the proof', async () => {
+describe('an authenticated listener', () => {
+  test('hands over an authenticated connection with the bytes that follow the exchange', async () => {
     const { state, network } = setUp();
     const heard: number[][] = [];
     await network.listen({ host: null, port: 7 }, () => guest(heard));
@@ -108,7 +108,7 @@ describe('a port that is listened on', () => {
     expect(state.timers).toEqual([]);
   });
 
-  test('tells who is not believed, and then closes; says so once', async () => {
+  test('replies to a rejected peer, closes the connection and logs the reason once', async () => {
     const { state, network } = setUp();
     await network.listen({ host: null, port: 7 }, () => guest([]));
     for (let i = 0; i < 2; i++) {
@@ -119,7 +119,7 @@ describe('a port that is listened on', () => {
     expect(state.logged).toEqual(['warn a learner is not let in: it is not believed']);
   });
 
-  test('waits for nobody for ever', async () => {
+  test('closes a connection that does not authenticate in time', async () => {
     const { state, network } = setUp();
     await network.listen({ host: null, port: 7 }, () => guest([]));
     const socket = new Socket();
@@ -128,7 +128,7 @@ describe('a port that is listened on', () => {
     expect(socket.said).toEqual(['end']);
   });
 
-  test('closes at once although somebody has not proved anything yet', async () => {
+  test('closes immediately even if a peer is still authenticating', async () => {
     const { state, network } = setUp();
     const listener = await network.listen({ host: null, port: 7 }, () => guest([]));
     const undecided = new Socket();
@@ -137,14 +137,14 @@ describe('a port that is listened on', () => {
     state.accept?.(inside)?.onData(Uint8Array.of(RIGHT));
     await listener.close();
     expect(undecided.said).toEqual(['destroy']);
-    // Who is in belongs to whoever took it.
+    // An authenticated socket belongs to its handler, so the listener leaves it open.
     expect(inside.said).toEqual(['write 9']);
     expect(state).toMatchObject({ closed: true, timers: [], logged: [] });
   });
 });
 
-describe('a call', () => {
-  test('is the caller’s after the proof, or fails with the reason', () => {
+describe('an outgoing connection', () => {
+  test('is handed to the caller after authentication, or fails with the reason', () => {
     const { state, network } = setUp();
     const heard: number[][] = [];
     const failures: string[] = [];
@@ -160,7 +160,7 @@ describe('a call', () => {
     expect(failures).toEqual(['it is not believed', 'the connection was closed before it was known who is there']);
   });
 
-  test('is nobody’s to judge where this server need not prove anything', () => {
+  test('skips the exchange if this server does not need to authenticate', () => {
     const { state, network } = setUp({ caller: null, called: exchange });
     const heard: number[][] = [];
     network.connect(

@@ -1,4 +1,4 @@
-/** What a configuration that comes into force means for one server. */
+/** Tests how one server reacts when a new quorum configuration becomes active. */
 
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/text.ts';
@@ -10,7 +10,7 @@ import {
   type Membership,
 } from '../../../../src/server/replication/quorum/membership.ts';
 
-/** @param members such as `1 2 3 4o`, where `o` is an observer; `2'` has moved */
+/** @param members A list such as `1 2 3 4o`. The suffix `o` marks an observer, and `2'` has a changed address. */
 function membership(members: string, version: number): Membership {
   const line = (one: string): string =>
     `server.${one[0]}=h${one[0]}:${one.includes("'") ? 9 : 1}:2:${one.includes('o') ? 'observer' : 'participant'};10`;
@@ -29,7 +29,7 @@ test.each([
   ['whoever follows a leader that is removed begins anew', 1n, '1 2 3', '1 2', true],
   ['whoever follows a leader that moves begins anew', 1n, '1 2 3', "1 2 3'", true],
   ['others that come and go change nothing', 1n, '1 2 3', '1 3 4', false],
-])('%s', (_name, sid, before, after, major) => {
+])('activating a configuration: %s', (_name, sid, before, after, major) => {
   const configurations = new Configurations(
     membership(before, 1),
     null,
@@ -40,7 +40,7 @@ test.each([
   expect(configurations.activate(membership(after, 2), sid, LEADER, null).major).toBe(major);
 });
 
-describe('one that was proposed and cut out of the log again', () => {
+describe('a proposed configuration after a log truncation', () => {
   const text = (of: Membership): Uint8Array => encodeUtf8(formatMembership(of));
   const proposed = (changes: Memberships[] = []): Configurations => {
     const configurations = new Configurations(
@@ -54,7 +54,7 @@ describe('one that was proposed and cut out of the log again', () => {
     return configurations;
   };
 
-  test('is not waited for by elections, and no leader brings it into force', () => {
+  test('is no longer pending if the log does not contain it', () => {
     const changes: Memberships[] = [];
     const configurations = proposed(changes);
     configurations.relearn(text(membership('1 2 3', 1)));
@@ -65,7 +65,7 @@ describe('one that was proposed and cut out of the log again', () => {
     expect(another.pending).toBe(false);
   });
 
-  test('is the one last seen if the log has it all the same, or an earlier or later one', () => {
+  test('is replaced as last seen by the pending configuration in the log, whatever its version', () => {
     for (const version of [3, 5, 7]) {
       const configurations = proposed();
       configurations.relearn(text(membership('1 3 5', version)));
@@ -73,7 +73,7 @@ describe('one that was proposed and cut out of the log again', () => {
     }
   });
 
-  test('and the next one that the leader proposes is seen', () => {
+  test('does not hide a later proposal with a lower version', () => {
     const configurations = proposed();
     configurations.relearn(text(membership('1 2 3', 1)));
     configurations.see(membership('1 2', 4));
@@ -81,7 +81,7 @@ describe('one that was proposed and cut out of the log again', () => {
   });
 });
 
-describe('what a server that starts has last seen', () => {
+describe('the last seen configuration at startup', () => {
   const text = (version: number): string => formatMembership(membership('1 2 3', version));
   test.each([
     ['the log alone', text(5), null, 5n, 5n],
@@ -90,12 +90,12 @@ describe('what a server that starts has last seen', () => {
     ['one that is no configuration', text(5), 'x', 5n, 5n],
     ['the first one, of which no log tells', null, text(9), 0n, 9n],
     ['nothing', null, null, 0n, undefined],
-  ])('%s', (_name, logged, next, lastZxid, version) => {
+  ])('is chosen correctly given %s', (_name, logged, next, lastZxid, version) => {
     expect(lastSeenAtStart(logged, next, lastZxid)?.version).toBe(version);
   });
 });
 
-test('without reconfigEnabled the configuration is that of zoo.cfg, and gets no version', () => {
+test('without reconfigEnabled, proposed configurations are ignored and the version stays 0', () => {
   const configurations = new Configurations(
     membership('1 2 3', 0),
     null,

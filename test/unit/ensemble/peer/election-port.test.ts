@@ -3,7 +3,7 @@ import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { listenForElections } from '../../../../src/server/peer/election-port.ts';
 import { settle, TestClock } from '../server/harness.ts';
 
-/** Taken until so many tries were made. */
+/** Creates a network whose port is in use for the first `times` attempts. */
 function portTakenFor(times: number): {
   readonly tries: (string | null)[];
   readonly network: Parameters<typeof listenForElections>[0];
@@ -16,7 +16,7 @@ function portTakenFor(times: number): {
   return { tries, network: { listen, perform: () => undefined, close: () => Promise.resolve() } };
 }
 
-test('the election port is tried again, a second apart, as often as is said', async () => {
+test('binding the election port is retried once a second, up to the configured attempts', async () => {
   const clock = new TestClock();
   const { tries, network } = portTakenFor(2);
   let done = false;
@@ -36,7 +36,7 @@ test('the election port is tried again, a second apart, as often as is said', as
   expect([tries.length, done]).toEqual([3, true]);
 });
 
-test('the last refusal is told; 0 stands for no last one', async () => {
+test('binding the election port fails with the last error, or retries forever if attempts is 0', async () => {
   const clock = new TestClock();
   const few = portTakenFor(9);
   const refused = expect(

@@ -13,8 +13,8 @@ import {
 const THREE = 'server.1=a:1:2;3\nserver.2=b:1:2:participant;[::1]:4\nserver.3=c:1:2:observer\n';
 const LIMITS = 'initLimit=10\nsyncLimit=5\n';
 
-describe('what zoo.cfg says of an ensemble', () => {
-  test('is nothing without server lines, and nothing that counts with one alone', () => {
+describe('the ensemble configuration in zoo.cfg', () => {
+  test('is null with no server line or only one', () => {
     expect(readEnsembleConfig('dataDir=/d\nclientPort=1\n', null)).toBeNull();
     expect(readEnsembleConfig('server.1=a:1:2\n', null)).toBeNull();
     expect(
@@ -22,13 +22,13 @@ describe('what zoo.cfg says of an ensemble', () => {
     ).toBe(1);
   });
 
-  test('is a quorum of one where that is wanted', () => {
+  test('is a quorum of one when standaloneEnabled is false', () => {
     expect(
       readEnsembleConfig(`server.1=a:1:2\nstandaloneEnabled=false\n${LIMITS}`, null)?.membership.members.size,
     ).toBe(1);
   });
 
-  test('needs its limits, and a role that there is', () => {
+  test('requires initLimit, syncLimit and a valid peerType', () => {
     expect(() => readEnsembleConfig(THREE, null)).toThrow('initLimit is not set, which an ensemble needs');
     expect(() => readEnsembleConfig(`${THREE}initLimit=10\nsyncLimit=0\n`, null)).toThrow('syncLimit');
     expect(() => readEnsembleConfig(`${THREE}${LIMITS}peerType=boss\n`, null)).toThrow(
@@ -36,7 +36,7 @@ describe('what zoo.cfg says of an ensemble', () => {
     );
   });
 
-  test('with a dynamic file stands in that file alone, and nothing else stands there', () => {
+  test('must have all server lines, and nothing else, in the dynamic file if there is one', () => {
     const dynamic = { text: THREE, version: 0n };
     expect(() => readEnsembleConfig(`${LIMITS}server.1=a:1:2\n`, dynamic)).toThrow(
       'server.1: with dynamicConfigFile it belongs into that file',
@@ -49,7 +49,7 @@ describe('what zoo.cfg says of an ensemble', () => {
     expect(readMembership('dataDir=/d\n', null)).toBeNull();
   });
 
-  test('may stand in a dynamic file, whose name tells its version', () => {
+  test('takes its members and version from a dynamic file', () => {
     const read = readEnsembleConfig(`dynamicConfigFile=/d/zoo.cfg.dynamic.100000003\n${LIMITS}`, {
       text: THREE,
       version: 0x1_0000_0003n,
@@ -63,25 +63,25 @@ describe('a member', () => {
   const { membership } = readEnsembleConfig(`${THREE}${LIMITS}`, null) ?? {};
   if (membership === undefined) throw new Error('no membership');
 
-  test('is who myid says', () => {
+  test('reads its id from myid and rejects an invalid or unknown id', () => {
     expect(readMyId(' 2\n', membership)).toBe(2n);
     expect(() => readMyId('two', membership)).toThrow('myid holds "two"; a number from 0 to 255 is needed');
     expect(() => readMyId('7', membership)).toThrow('there is no server.7 in the configuration');
   });
 
-  test('has its client port from its own line', async () => {
+  test('takes its client port from its own server line', async () => {
     expect(await ofLine('', 2n)).toMatchObject({ clientPort: 4, clientPortAddress: '::1' });
     expect(await ofLine('', 3n)).toMatchObject({ clientPort: -1 });
     expect(await ofLine('clientPort=9\n', 3n)).toMatchObject({ clientPort: 9, clientPortAddress: null });
   });
 
-  test("listens where its own line says also when zoo.cfg's port is the same, and for every address", async () => {
+  test('listens on the address of its server line when zoo.cfg has the same port and a compatible address', async () => {
     expect(await ofLine('clientPort=4\n', 2n)).toMatchObject({ clientPort: 4, clientPortAddress: '::1' });
     expect(await ofLine('clientPort=4\nclientPortAddress=0.0.0.0\n', 2n)).toMatchObject({ clientPortAddress: '::1' });
     expect(await ofLine('clientPort=4\nclientPortAddress=me\n', 2n)).toMatchObject({ clientPortAddress: '::1' });
   });
 
-  test('has its port for TLS there, too', async () => {
+  test('takes its secure client port from its own server line', async () => {
     const own = parseMembershipText('server.1=a:1:2;;5\nserver.2=b:1:2;3');
     const config = parseZooCfg('dataDir=/d\nclientPort=9\n', new Map(), {
       elsewhere: isEnsembleKey,
@@ -98,7 +98,7 @@ describe('a member', () => {
     );
   });
 
-  test('refuses a zoo.cfg that says another port or address than its own line', async () => {
+  test('rejects a client port or address in zoo.cfg that conflicts with its server line', async () => {
     await expect(ofLine('clientPort=9\n', 2n)).rejects.toThrow(
       'clientPort=9: server.2 says that clients come to ::1, port 4; leave out one of the two',
     );

@@ -1,4 +1,4 @@
-/** What a member counts about its elections and about those that it brings up to date. */
+/** Tests a member's metrics for elections and learner synchronization. */
 
 import { describe, expect, test } from 'vitest';
 import { LearnerHandler } from '../../../../src/server/peer/learner-handler.ts';
@@ -11,14 +11,14 @@ import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import { TestClient, TestClock } from '../server/harness.ts';
 
 const count = (stats: ServerStats, name: CounterName): number => new Map(stats.counters()).get(name) ?? NaN;
-/** How many values, and their sum. */
+/** Returns the number of samples and their sum. */
 function summary(stats: ServerStats, name: SummaryName): readonly [number, number] {
   const { count: values = NaN, average = NaN } = new Map(stats.summaries()).get(name) ?? {};
   return [values, values * average];
 }
 
-describe('without a leader', () => {
-  test('elections and the time without service are counted, at a leader as such', async () => {
+describe('availability metrics', () => {
+  test('record election time and unavailable time, and separately for a leader', async () => {
     const stats = new ServerStats();
     const clock = new TestClock();
     const availability = new Availability(stats, clock);
@@ -34,7 +34,7 @@ describe('without a leader', () => {
     expect(count(stats, 'looking_count')).toBe(1);
   });
 
-  test('a term that came to nothing is part of the time without service', async () => {
+  test('count a failed term as unavailable time', async () => {
     const stats = new ServerStats();
     const clock = new TestClock();
     const availability = new Availability(stats, clock);
@@ -51,7 +51,7 @@ describe('without a leader', () => {
     expect(count(stats, 'looking_count')).toBe(2);
   });
 
-  test('an observer holds no election, and a designated leader needs none', async () => {
+  test('record no election for an observer or a designated leader', async () => {
     const stats = new ServerStats();
     const clock = new TestClock();
     const availability = new Availability(stats, clock);
@@ -68,7 +68,7 @@ describe('without a leader', () => {
   });
 });
 
-describe('learners that are brought up to date', () => {
+describe('learner sync metrics', () => {
   const EPOCH_BEGINS = 0x1_0000_0000n;
 
   class Learner {
@@ -90,7 +90,7 @@ describe('learners that are brought up to date', () => {
     }
   }
 
-  test('each is counted by its way, with how many there are at its beginning and when it is acknowledged', () => {
+  test('count syncs by type, and sample the number in flight at each start and acknowledgement', () => {
     const stats = new ServerStats();
     const syncStats = new LearnerSyncStats(stats);
     const one = new Learner(syncStats);
@@ -109,7 +109,7 @@ describe('learners that are brought up to date', () => {
     expect(summary(stats, 'inflight_snap_count')).toEqual([2, 1]);
   });
 
-  test('one that goes away is not under way any more', () => {
+  test('stop counting a disconnected learner as in flight', () => {
     const stats = new ServerStats();
     const syncStats = new LearnerSyncStats(stats);
     const gone = new Learner(syncStats);
@@ -120,7 +120,7 @@ describe('learners that are brought up to date', () => {
     expect(summary(stats, 'inflight_diff_count')).toEqual([2, 2]);
   });
 
-  test('a learner that asks for a session is counted', () => {
+  test('count session revalidation requests', () => {
     const stats = new ServerStats();
     const learner = new Learner(new LearnerSyncStats(stats));
     learner.says({ kind: 'revalidate', sessionId: 5n, timeoutMs: 1000 });
@@ -128,8 +128,8 @@ describe('learners that are brought up to date', () => {
   });
 });
 
-describe('clocks of two machines', () => {
-  test('what would be before its time is left out', () => {
+describe('latency between two machines', () => {
+  test('ignores a negative value caused by clock skew', () => {
     const stats = new ServerStats();
     stats.since('propagation_latency', { timeMs: 1_000n }, 1_040);
     stats.since('propagation_latency', { timeMs: 1_000n }, 990);
@@ -138,7 +138,7 @@ describe('clocks of two machines', () => {
 });
 
 describe('srst', () => {
-  test('begins counters and distributions anew, but not those for Prometheus, nor what is never reset', () => {
+  test('resets counters and summaries, except when Prometheus needs them or they are never reset', () => {
     for (const figuresStay of [false, true]) {
       const stats = new ServerStats(figuresStay);
       stats.count('commit_count');

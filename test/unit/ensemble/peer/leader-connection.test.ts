@@ -1,4 +1,6 @@
-/** A learner that is sent a tree: however it is cut, faster than it takes it in, and with nothing behind it. */
+/**
+ * Tests a learner that receives a snapshot: in any chunk size, faster than it can load it, and with no data after it.
+ */
 
 import { expect, test } from 'vitest';
 import { concatBytes } from '../../../../src/core/base/bytes.ts';
@@ -11,20 +13,20 @@ import { TxnMaker } from '../tree/txn-maker.ts';
 import { settle, TestClient } from '../server/harness.ts';
 
 const newDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true, hashSeed: 1 });
-/** More than may wait. */
+/** This chunk is larger than the amount that may be buffered. */
 const PART = new Uint8Array(5 * 1024 * 1024);
 
-test('it reads no further until what is here is taken in, whatever else is no reason to wait', async () => {
+test('the learner keeps the socket paused until buffered snapshot data is loaded, even if asked to resume', async () => {
   const socket = new TestClient('1.1.1.1');
   const link: LeaderConnection = new LeaderConnection(socket, newDatabase, 1000, {
     onMessage: () => undefined,
-    // As an epoch does at every sign of life: its machine has nothing to wait for.
+    // The epoch does this on every progress event when its state machine has nothing to wait for.
     onProgress: () => link.pause(false),
     onClosed: () => undefined,
   });
   link.onData(leaderBytes({ kind: 'snap', zxid: 1n }).slice());
   await settle();
-  // No session, and a list of ACLs of which the rest is not here yet.
+  // These bytes start a snapshot with no sessions and an incomplete ACL list.
   link.onData(new Uint8Array([0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 1, 0, 0, 0, 31, 0x10, 0, 0, 0]));
   link.onData(PART);
   expect(socket.paused).toBe(true);
@@ -39,7 +41,7 @@ test('it reads no further until what is here is taken in, whatever else is no re
   link.close();
 });
 
-/** What a learner is told, and whether it gave up, when these chunks come and then nothing more. */
+/** Feeds the chunks to a learner after SNAP, and returns its messages, the tree digest and the close reason. */
 async function heard(
   chunks: Iterable<Uint8Array>,
 ): Promise<{ readonly kinds: string[]; readonly digest: bigint | undefined; readonly closed: string | null }> {
@@ -70,7 +72,7 @@ function* cut(bytes: Uint8Array, size: number): Iterable<Uint8Array> {
   for (let at = 0; at < bytes.length; at += size) yield bytes.slice(at, at + size);
 }
 
-test('a tree is whole with its last byte, whatever the sizes of its values and of the chunks: nothing has to come behind it', async () => {
+test('a snapshot completes with its last byte for any value size and chunk size', async () => {
   for (const dataBytesMax of [10, 1_000, 100_000, 1_000_000]) {
     const database = newDatabase();
     const maker = new TxnMaker(seededRandom(dataBytesMax), database.tree, { nodesMax: 12, dataBytesMax });
@@ -94,8 +96,8 @@ test('a tree is whole with its last byte, whatever the sizes of its values and o
   }
 });
 
-test('a tree that cannot be one is not waited for', async () => {
-  // A session count, an ACL count and a length that no value has, and one that none can have.
+test('an invalid snapshot closes the connection without waiting for more data', async () => {
+  // The cases are a negative session count, a negative ACL count, a negative length and an oversized length.
   for (const wrong of [
     [0xff, 0, 0, 0],
     [0, 0, 0, 0, 0xff, 0, 0, 0],

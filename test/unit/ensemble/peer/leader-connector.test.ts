@@ -1,4 +1,4 @@
-/** A learner that calls a leader which does not answer. */
+/** Tests a learner that connects to an unresponsive leader. */
 
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
@@ -15,13 +15,15 @@ const CONNECT_TIMEOUT_MS = 2_000;
 interface Called {
   readonly clock: TestClock;
   readonly call: LeaderConnector;
-  /** When it was tried, and for how long. */
+  /** The start time and timeout of each attempt, in milliseconds. */
   readonly tries: [number, number][];
   readonly failed: [number, string][];
   readonly opened: ClientSocket[];
 }
 
-/** @param answer what the network does at a try: a reason at once, null for silence, or true for a connection */
+/**
+ * @param getOutcome Returns the result of an attempt: an error reason, null for a timeout, or true for a connection.
+ */
 function calling(answer: (attempt: number) => string | null | true, leader = 1n): Called {
   const clock = new TestClock();
   const tries: [number, number][] = [];
@@ -66,14 +68,14 @@ function calling(answer: (attempt: number) => string | null | true, leader = 1n)
   return { clock, call, tries, failed, opened };
 }
 
-test('a server that is silent is given up after the time for all tries, not after that for each', async () => {
+test('the connector gives up on a silent leader after one overall timeout, not one per attempt', async () => {
   const { clock, tries, failed } = calling(() => null);
   await clock.advance(20 * CONNECT_TIMEOUT_MS);
   expect(tries).toEqual([[0, CONNECT_TIMEOUT_MS]]);
   expect(failed).toEqual([[CONNECT_TIMEOUT_MS, 'the leader cannot be reached']]);
 });
 
-test('a later try has the time that is left', async () => {
+test('a retry gets the remaining time as its timeout', async () => {
   const { clock, tries, failed } = calling((attempt) => (attempt === 1 ? 'refused' : null));
   await clock.advance(20 * CONNECT_TIMEOUT_MS);
   expect(tries).toEqual([
@@ -83,7 +85,7 @@ test('a later try has the time that is left', async () => {
   expect(failed).toEqual([[CONNECT_TIMEOUT_MS, 'the leader cannot be reached']]);
 });
 
-test('one that refuses is tried again, quickly at first, and given up before the time is over', async () => {
+test('a refused connection is retried quickly at first, and given up before the timeout', async () => {
   const { clock, tries, failed } = calling(() => 'refused');
   await clock.advance(20 * CONNECT_TIMEOUT_MS);
   expect(tries.length).toBe(12);
@@ -91,13 +93,13 @@ test('one that refuses is tried again, quickly at first, and given up before the
   expect(failed[0]?.[0]).toBeLessThan(CONNECT_TIMEOUT_MS);
 });
 
-test('one that comes up a moment later is reached, and nothing more is tried', async () => {
+test('the connector reaches a leader that starts slightly later, and stops retrying', async () => {
   const { clock, tries, failed, opened } = calling((attempt) => (attempt < 4 ? 'refused' : true));
   await clock.advance(20 * CONNECT_TIMEOUT_MS);
   expect([tries.length, opened.length, failed]).toEqual([4, 1, []]);
 });
 
-test('nothing is tried any more when it is stopped, and a leader that is no member is not called', async () => {
+test('the connector makes no attempt after stop, or for a leader that is not a member', async () => {
   const { clock, call, tries, failed } = calling(() => 'refused');
   call.stop();
   await clock.advance(CONNECT_TIMEOUT_MS);

@@ -1,4 +1,4 @@
-/** A leader that waits for followers who may have changed their minds (leader.maxTimeToWaitForEpoch). */
+/** Tests a leader that waits for followers which may have changed their vote (leader.maxTimeToWaitForEpoch). */
 
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
@@ -56,7 +56,7 @@ async function waitingLeader(epochWaitMs: number): Promise<{
   return { term, clock, ended, stats };
 }
 
-test('it gives up when one of those that elected it looks again, after the time that is said', async () => {
+test('the leader steps down if one of its voters is LOOKING again after maxTimeToWaitForEpoch', async () => {
   const { term, clock, ended, stats } = await waitingLeader(1_000);
   await clock.advance(1_000);
   term.looking(2n);
@@ -70,7 +70,7 @@ test('it gives up when one of those that elected it looks again, after the time 
   expect(new Map(stats.counters()).get('quit_leading_due_to_disloyal_voter')).toBe(1);
 });
 
-test('it goes on waiting unless that was asked for', async () => {
+test('the leader keeps waiting if maxTimeToWaitForEpoch is disabled', async () => {
   const { term, clock, ended } = await waitingLeader(-1);
   await clock.advance(5_000);
   term.looking(2n);
@@ -78,7 +78,7 @@ test('it goes on waiting unless that was asked for', async () => {
   expect(ended).toEqual([]);
 });
 
-test('it gives up at once when those that elected it are no quorum without one that has turned to another', async () => {
+test('the leader steps down immediately when a changed vote leaves it without a quorum', async () => {
   const { term, ended } = await waitingLeader(-1);
   term.turned(3n);
   await settle();

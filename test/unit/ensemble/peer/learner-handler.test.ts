@@ -1,4 +1,4 @@
-/** How the leader sends a snapshot to a learner over a slow connection. */
+/** Tests how the leader sends a snapshot to a learner over a slow connection. */
 
 import { expect, test } from 'vitest';
 import { concatBytes } from '../../../../src/core/base/bytes.ts';
@@ -15,7 +15,7 @@ import { TestClient } from '../server/harness.ts';
 const NODES = 14;
 const NODE_BYTES = 1_000_000;
 
-/** Like a Node.js socket, it counts a batch as buffered until all of it has been sent. */
+/** A socket that counts a batch as buffered until all of it has been sent, as Node.js sockets do. */
 class SlowSocket extends TestClient {
   readonly written: Uint8Array[] = [];
 

@@ -1,4 +1,4 @@
-/** Who connects to the leader port. */
+/** Tests how the leader port handles incoming connections. */
 
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
@@ -47,8 +47,8 @@ class Port {
 
 const speak = (socket: TestClient): void => socket.send(learnerBytes(HELLO));
 
-describe('who connects and says nothing', () => {
-  test('is sent away after initLimit ticks, and who speaks in time is not', async () => {
+describe('a silent connection to the leader port', () => {
+  test('is closed after initLimit ticks, unlike one that sends its info in time', async () => {
     const port = new Port();
     const silent = port.call();
     const halfway = port.call();
@@ -67,7 +67,7 @@ describe('who connects and says nothing', () => {
     expect(learner.closed).toBe(false);
   });
 
-  test('keeps nobody out, however many do it', () => {
+  test('does not lock out learners, however many there are', () => {
     const port = new Port();
     const learner = port.call();
     speak(learner);
@@ -78,7 +78,7 @@ describe('who connects and says nothing', () => {
     expect([learner.closed, late.closed, port.heard.length, port.links.learners]).toEqual([false, false, 2, 2]);
   });
 
-  test('is no learner that somebody would wait for', async () => {
+  test('is not counted as a learner, and is closed by closeAll', async () => {
     const port = new Port();
     const silent = port.call();
     const learner = port.call();

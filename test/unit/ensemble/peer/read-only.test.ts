@@ -1,4 +1,4 @@
-/** A member that nobody answers: what it does for clients, by the clock. */
+/** Tests how an isolated member serves clients over time. */
 
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../../src/core/base/random.ts';
@@ -111,7 +111,7 @@ class Lone {
 }
 
 describe('read-only mode', () => {
-  test('begins when nobody has been elected for two seconds, or for a longer tick', async () => {
+  test('starts after two seconds without a leader, or after one tick if that is longer', async () => {
     const lone = await Lone.start();
     await lone.clock.advance(1_999);
     expect(await lone.word('isro')).toBe('null');
@@ -127,7 +127,7 @@ describe('read-only mode', () => {
   });
 
   test.each([[[]], [[['readonlymode.enabled', 'false']]]] as const)(
-    'is off unless it is asked for: %j',
+    'is off with the properties %j',
     async (defines) => {
       const lone = await Lone.start({ '4lw.commands.whitelist': 'isro' }, defines);
       await lone.clock.advance(60_000);
@@ -137,7 +137,7 @@ describe('read-only mode', () => {
     },
   );
 
-  test('serves reads and refuses writes, and writes nothing down whatever the time', async () => {
+  test('serves reads, rejects writes and never writes to disk', async () => {
     const lone = await Lone.start();
     await lone.clock.advance(2_000);
     const before = [...lone.disk.files].map(([name, { bytes }]) => [name, bytes.length]);
@@ -153,7 +153,7 @@ describe('read-only mode', () => {
     expect(await lone.word('srvr')).toContain(`Zxid: 0x${lone.lastZxid.toString(16)}\n`);
   });
 
-  test('lets a session end when its time is up', async () => {
+  test('expires a session after its timeout', async () => {
     const lone = await Lone.start();
     await lone.clock.advance(2_000);
     const { answer } = await lone.join();
@@ -164,7 +164,7 @@ describe('read-only mode', () => {
     expect((await lone.join(session)).answer?.readInt32BE(4)).toBe(0);
   });
 
-  test('ends with the server', async () => {
+  test('ends when the server stops', async () => {
     const lone = await Lone.start();
     await lone.clock.advance(2_000);
     const { client } = await lone.join();
@@ -175,7 +175,7 @@ describe('read-only mode', () => {
   });
 });
 
-test('the role refuses what changes something, or needs a leader, and nothing else', () => {
+test('ReadOnlyRole rejects exactly the operations that write or need a leader', () => {
   const role = new ReadOnlyRole();
   const refused = [...OPERATIONS.keys(), 20].filter((type) => {
     const request = {

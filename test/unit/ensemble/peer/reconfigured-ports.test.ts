@@ -1,4 +1,4 @@
-/** The ports for clients go where a server's own line has them. */
+/** Tests that the client ports follow changes to the member's own server line. */
 
 import { expect, test } from 'vitest';
 import type { ClientPorts } from '../../../../src/server/clients/client-ports.ts';
@@ -7,7 +7,7 @@ import { parseServerSpec, type ServerSpec } from '../../../../src/server/replica
 
 const line = (clients: string): ServerSpec => parseServerSpec(1n, `a:1:2${clients}`, { agreed: true });
 
-/** @returns what became of the ports `3` in the clear and `4` for TLS, after each line */
+/** Starts with plaintext port 3 and TLS port 4, and returns both ports and any errors after each new server line. */
 async function after(first: string, ...next: string[]): Promise<string[]> {
   const ports = { port: 3, securePort: 4 };
   const fake = {
@@ -34,11 +34,11 @@ async function after(first: string, ...next: string[]): Promise<string[]> {
   return seen;
 }
 
-test('they move, open and close with it, each by itself', async () => {
+test('each client port moves, opens or closes independently when the server line changes', async () => {
   expect(await after(';3;4', ';5;4', ';5;6', ';;6', ';5')).toEqual(['5 4', '5 6', '-1 6', '5 -1']);
 });
 
-test('those of zoo.cfg stay until a line names them, and all stay when it cannot be read or its port is taken', async () => {
+test('zoo.cfg ports stay until a server line names ports, and no port changes if the line is unreadable or the port is in use', async () => {
   expect(await after('', ';3', ';;4', '')).toEqual(['3 4', '-1 4', '-1 -1']);
   expect(await after(';3;4', ';5;6;8', ';7;4')).toEqual([
     '3 4',

@@ -1,4 +1,4 @@
-/** How members prove to each other who they are: both sides of an exchange, byte by byte. */
+/** Tests both sides of the SASL exchange between ensemble members, byte by byte. */
 
 import { describe, expect, test } from 'vitest';
 import { concatBytes } from '../../../../src/core/base/bytes.ts';
@@ -39,7 +39,11 @@ const callerOf = ({ auth }: Made): AuthExchange => {
   return made;
 };
 
-/** Lets both talk, each byte a chunk of its own. @param behind what the caller says when it has done */
+/**
+ * Runs an exchange, delivering one byte per chunk.
+ *
+ * @param trailingText The text that the caller sends after its exchange has ended.
+ */
 function talk(
   caller: AuthExchange,
   called: AuthExchange,
@@ -64,11 +68,11 @@ function talk(
   return ends;
 }
 
-describe('an exchange between members', () => {
+describe('the quorum SASL exchange', () => {
   test.each([
     ['ann', 'secret'],
     ['bob', 'b\\"\\\\ö'],
-  ])('%s with the right password is believed, and so is the server', (user, password) => {
+  ])('authenticates both sides when %s has the right password', (user, password) => {
     const made = peers(user, password);
     expect(talk(callerOf(made), made.auth.called())).toEqual({
       caller: { passed: true, rest: new Uint8Array(0) },
@@ -79,7 +83,7 @@ describe('an exchange between members', () => {
   test.each([
     ['ann', 'guess', 'the password does not fit'],
     ['eve', 'secret', 'there is no such user'],
-  ])('%s with %s is not', (user, password, reason) => {
+  ])('rejects the user %s with the password %s', (user, password, reason) => {
     const made = peers(user, password);
     expect(talk(callerOf(made), made.auth.called())).toEqual({
       caller: { passed: false, reason: expect.stringContaining('does not believe') as string },
@@ -87,13 +91,13 @@ describe('an exchange between members', () => {
     });
   });
 
-  test('a wrong password is told and let in where none is demanded', () => {
+  test('logs a wrong password and accepts the peer if authentication is optional', () => {
     const made = peers('ann', 'guess', { demanded: false });
     expect(talk(callerOf(made), made.auth.called()).called?.passed).toBe(true);
     expect(made.logged).toEqual([expect.stringMatching(/^warn a server could not prove who it is/)]);
   });
 
-  test('a server that says yes without knowing the password is not believed', () => {
+  test('rejects a server that reports success without knowing the password', () => {
     for (const token of [
       '',
       'rspauth=00000000000000000000000000000000',
@@ -121,7 +125,7 @@ describe('an exchange between members', () => {
     );
   });
 
-  test('somebody who begins with something else', () => {
+  test('accepts a peer that starts with non-SASL data only if authentication is optional', () => {
     const words = Uint8Array.from([0, 0, 0, 11, 1, 2, 3, 4, 5]);
     expect(peers('ann', 'secret').auth.called().push(words).end?.passed).toBe(false);
     const open = peers('ann', 'secret', { demanded: false }).auth.called();
@@ -129,19 +133,19 @@ describe('an exchange between members', () => {
     expect(open.push(words.subarray(7)).end).toEqual({ passed: true, rest: words });
   });
 
-  test('somebody who says nothing is let in only where no proof is demanded', () => {
+  test('accepts a silent peer only if authentication is optional', () => {
     expect(peers('ann', 'secret').auth.called().giveUp('it took too long').passed).toBe(false);
     expect(peers('ann', 'secret', { demanded: false }).auth.called().giveUp('it took too long').passed).toBe(true);
     expect(callerOf(peers('ann', 'secret')).giveUp('it took too long').passed).toBe(false);
   });
 
-  test('a server that need not prove anything does not', () => {
+  test('is not started by a server that does not need to authenticate', () => {
     expect(peers('ann', 'secret', { callerProves: false }).auth.caller).toBeNull();
   });
 });
 
-describe('packets of an exchange', () => {
-  test('that cannot be are refused', () => {
+describe('quorum auth packets', () => {
+  test('are rejected if malformed, and buffered if incomplete', () => {
     const whole = encodeAuthPacket({ status: AUTH_STATUS.inProgress, token: encodeUtf8('x') });
     const changed = (at: number, value: number): Uint8Array =>
       Uint8Array.from(whole, (byte, index) => (index === at ? value : byte));

@@ -1,4 +1,4 @@
-/** What a member keeps, and what becomes of it when a leader's history takes the place of some of it. */
+/** Tests a member's stored data, and what happens when the leader's history replaces part of it. */
 
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../../src/core/base/random.ts';
@@ -58,8 +58,8 @@ const refused = (zxid: bigint): Transaction => ({
   digest: null,
 });
 
-describe('a history cut short', () => {
-  test('ends where the leader says, in the tree and on disk', async () => {
+describe('truncation', () => {
+  test('cuts the tree and the log at the given zxid', async () => {
     const { disk, txns } = await writeDirectory(10);
     const { stored } = await open(disk);
     await stored.truncate(7n);
@@ -72,7 +72,7 @@ describe('a history cut short', () => {
     );
   });
 
-  test('cannot be when every snapshot is newer: then all stays, and the log goes on', async () => {
+  test('is refused without changes if every snapshot is newer, and the log stays writable', async () => {
     const { disk, database } = await writeDirectory(10);
     await disk.writeWhole(snapshotName(10n), snapshotChunks(database.snapshot()));
     await disk.remove('snapshot.0');
@@ -87,7 +87,7 @@ describe('a history cut short', () => {
     expect((await open(disk)).stored.lastLogged).toBe(11n);
   });
 
-  test('a snapshot that was written meanwhile, with more in it than its name says, goes', async () => {
+  test('deletes a fuzzy snapshot that contains transactions after the zxid', async () => {
     const { disk, database, step, log } = await writeDirectory(5);
     const source = database.snapshot();
     for (let i = 0; i < 4; i++) step();
@@ -100,7 +100,7 @@ describe('a history cut short', () => {
     expect([...disk.files.keys()].filter((name) => name.startsWith('snapshot.'))).toEqual(['snapshot.0']);
   });
 
-  test('may end at the beginning of an epoch, which is no transaction', async () => {
+  test('accepts the start of an epoch, which is not a transaction', async () => {
     const disk = memoryDisk();
     const { stored } = await open(disk);
     stored.append(refused(makeZxid(1, 1)));
@@ -112,7 +112,7 @@ describe('a history cut short', () => {
   test.each([
     ['in the same file', false],
     ['in a new file', true],
-  ])('ends there where Apache’s server has logged transactions twice, %s', async (_where, inNewFile) => {
+  ])('works when Apache’s server has logged transactions twice %s', async (_where, inNewFile) => {
     const { disk, txns } = await writeDirectory(8);
     const entries = txns.map((txn) => logEntry(encodeTransaction(txn)));
     const header = fileBytes(disk, 'log.1').slice(0, LOG_HEADER_BYTES);
@@ -132,14 +132,14 @@ describe('a history cut short', () => {
     );
   });
 
-  test('is refused where the log has ended before', async () => {
+  test('is refused if the log ends before the zxid', async () => {
     const { disk } = await writeDirectory(3);
     const { stored } = await open(disk);
     expect(await stored.truncate(5n)).toBe(false);
     expect(stored.lastLogged).toBe(3n);
   });
 
-  test('is refused, with nothing touched, where a leader’s tree has left a hole', async () => {
+  test('is refused without changes inside a log gap left by a snapshot from the leader', async () => {
     const { disk } = await writeDirectory(5);
     const { stored } = await open(disk);
     const tree = newDatabase();
@@ -153,7 +153,7 @@ describe('a history cut short', () => {
     expect(stored.lastLogged).toBe(makeZxid(2, 10));
   });
 
-  test('is refused where the snapshot to begin with is damaged', async () => {
+  test('is refused if the base snapshot is corrupt', async () => {
     const { disk, database } = await writeDirectory(5);
     await disk.writeWhole(snapshotName(5n), snapshotChunks(database.snapshot()));
     const { stored } = await open(disk);
@@ -163,14 +163,14 @@ describe('a history cut short', () => {
   });
 });
 
-describe('the log for a learner', () => {
-  test('goes back to where the learner ends', async () => {
+describe('the log used to sync a learner', () => {
+  test('starts at the learner\'s last zxid', async () => {
     const { disk } = await writeDirectory(10);
     const { stored } = await open(disk);
     expect((await stored.readLog(4n)).map(({ header }) => header.zxid)).toEqual([4n, 5n, 6n, 7n, 8n, 9n, 10n]);
   });
 
-  test('is as long as the newest snapshot allows, where that was decided', async () => {
+  test('is limited by the size of the newest snapshot if snapshotSizeFactor is set', async () => {
     const { disk } = await writeDirectory(10);
     const snapshotBytes = disk.files.get('snapshot.0')?.bytes.length ?? 0;
     expect(snapshotBytes).toBeGreaterThan(0);
@@ -179,7 +179,7 @@ describe('the log for a learner', () => {
     expect((await (await open(disk)).stored.readLog(1n)).length).toBe(10);
   });
 
-  test('is in memory as far back as is said', async () => {
+  test('keeps the last commitLogCount transactions in memory', async () => {
     const { disk } = await writeDirectory(10);
     const { stored } = await open(disk, { commitLogCount: 3 });
     expect(stored.committed.txns.map(({ header }) => header.zxid)).toEqual([8n, 9n, 10n]);
@@ -188,7 +188,7 @@ describe('the log for a learner', () => {
     expect(stored.committed.txns.map(({ header }) => header.zxid)).toEqual([7n, 8n, 9n]);
   });
 
-  test('does not go back over the hole that a leader’s tree has left in it', async () => {
+  test('is not read across a gap left by a snapshot from the leader', async () => {
     const { disk } = await writeDirectory(5);
     const { stored } = await open(disk);
     const tree = newDatabase();
@@ -201,7 +201,7 @@ describe('the log for a learner', () => {
   });
 });
 
-test('a disk that failed has settled nothing', async () => {
+test('waiting for durability rejects after a disk failure', async () => {
   const { disk } = await writeDirectory(3);
   const { stored, failures } = await open(disk);
   disk.failWith(new Error('EIO'));

@@ -23,11 +23,11 @@ describe('digest ids', () => {
     ['super:admin', 'super:xQJmxLMiHGwaqBvst5y6rkB6HQs='],
     ['user:pass', 'user:smGaoVKd/cQkjm7b88GyorAUz20='],
     ['bob:bobsecret', bob.id],
-  ])('%s', (secret, id) => {
+  ])('match the known value for %s', (secret, id) => {
     expect(digestId(secret, 'SHA1', nodeDigests)).toBe(id);
   });
 
-  test("other algorithms by Java's names", () => {
+  test('support other algorithms under their Java names', () => {
     for (const algorithm of ['SHA-1', 'SHA-256', 'SHA-512', 'SHA3-256', 'MD5']) {
       expect(digestId('a:b', algorithm, nodeDigests)).toMatch(/^a:[A-Za-z0-9+/]+=*$/);
     }
@@ -35,7 +35,7 @@ describe('digest ids', () => {
   });
 });
 
-describe('ip addresses', () => {
+describe('the ip scheme', () => {
   test.each([
     ['10.1.2.3', '10.1.2.3', true],
     ['10.1.2.3', '10.1.2.4', false],
@@ -51,7 +51,7 @@ describe('ip addresses', () => {
     ['::1', '0.0.0.1', false],
     ['10.0.0.1', '::/0', false],
     ['::ffff:1.2.3.4', '::ffff:102:304', true],
-  ])('%s against %s', (held, expression, matches) => {
+  ])('matches %s against %s correctly', (held, expression, matches) => {
     expect(ipProvider.matches(held, expression)).toBe(matches);
   });
 
@@ -68,7 +68,7 @@ describe('ip addresses', () => {
     '1:2:3:4:5:6:7',
     '1.2.3.4.5',
     'a.b.c.d',
-  ])('%j is none', (text) => {
+  ])('rejects %j as invalid', (text) => {
     expect(ipProvider.isValid(text)).toBe(false);
   });
 });
@@ -90,11 +90,11 @@ describe('checkACL', () => {
       false,
     ],
     ['one of two permissions', [entry(16, bob)], Perms.READ | Perms.ADMIN, [bob], true],
-  ] as const)('%s', (_what, acl, perm, identities, allowed) => {
+  ] as const)('decides the case "%s" correctly', (_what, acl, perm, identities, allowed) => {
     expect(access.allows(acl, perm, identities)).toBe(allowed);
   });
 
-  test('skipACL', () => {
+  test('allows everything with skipACL', () => {
     expect(new AccessControl({ ...options, skipAcl: true }, nodeDigests).allows([entry(0, bob)], Perms.READ, [])).toBe(
       true,
     );
@@ -102,7 +102,7 @@ describe('checkACL', () => {
 });
 
 describe('fixupACL', () => {
-  test('replaces auth by every identity that proves something, and drops duplicates', () => {
+  test('replaces the auth scheme with every authenticated identity, and removes duplicates', () => {
     const eve: Id = { scheme: 'digest', id: 'eve:x' };
     expect(access.fixup([entry(31, { scheme: 'auth', id: '' })], [home, bob, eve])).toEqual([
       entry(31, bob),
@@ -122,13 +122,13 @@ describe('fixupACL', () => {
     ['a bad address', [entry(31, { scheme: 'ip', id: 'x' })]],
     ['world for someone', [entry(31, { scheme: 'world', id: 'bob' })]],
     ['a good one and a bad one', [entry(31, anyone), entry(31, { scheme: 'digest', id: 'x' })]],
-  ])('refuses %s', (_what, acl) => {
+  ])('rejects an invalid ACL: %s', (_what, acl) => {
     expect(access.fixup(acl, [home])).toBeNull();
   });
 });
 
 describe('auth packets', () => {
-  test('add identities, each once; the super user gets both', () => {
+  test('add each identity once, and add the super identity for the super user', () => {
     const once = access.authenticate([home], 'digest', encodeUtf8('bob:bobsecret'), '127.0.0.1');
     expect(new Set(once)).toEqual(new Set([home, bob]));
     expect(access.authenticate(once ?? [], 'digest', encodeUtf8('bob:bobsecret'), '127.0.0.1')).toBe(once);
@@ -139,17 +139,17 @@ describe('auth packets', () => {
     expect(access.authenticate([home], 'ip', null, '127.0.0.1')).toEqual([home]);
   });
 
-  test.each(['world', 'auth', 'super', 'sasl', ''])('%j proves nothing', (scheme) => {
+  test.each(['world', 'auth', 'super', 'sasl', ''])('are rejected for the scheme %j', (scheme) => {
     expect(access.authenticate([], scheme, encodeUtf8('x'), '')).toBeNull();
   });
 
-  test('digest can be switched off', () => {
+  test('are rejected for digest when that scheme is disabled', () => {
     const without = new AccessControl({ ...options, digestEnabled: false }, nodeDigests);
     expect(without.authenticate([], 'digest', encodeUtf8('a:b'), '')).toBeNull();
     expect(without.fixup([entry(31, bob)], [])).toBeNull();
   });
 
-  test('names for whoAmI', () => {
+  test('yield identities whose user names whoAmI can report', () => {
     expect([bob, home, { scheme: 'super', id: '' }].map((id) => access.userName(id))).toEqual(['bob', '127.0.0.1', '']);
   });
 });

@@ -8,7 +8,7 @@ const request = (xid: number, type: number, body: Uint8Array = Buffer.alloc(0)):
 const connect = frame(connectRequestPayload({ timeoutMs: 4000, sessionId: 5n }));
 const auth = Buffer.concat([jute.int(0), jute.string('digest'), jute.buffer(Buffer.from('a:b'))]);
 
-/** What comes out when the bytes come in pieces of a size. */
+/** Feeds the bytes to a decoder in chunks of the given size, and returns the decoded inputs. */
 function admit(bytes: Uint8Array, pieceBytes: number, limit = 1000): Admitted[] {
   const admission = new Admission(limit);
   const out: Admitted[] = [];
@@ -19,8 +19,8 @@ function admit(bytes: Uint8Array, pieceBytes: number, limit = 1000): Admitted[] 
   return out;
 }
 
-describe.each([1, 3, 7, 10_000])('bytes in pieces of %i', (pieceBytes) => {
-  test('a conversation', () => {
+describe.each([1, 3, 7, 10_000])('input in chunks of %i bytes', (pieceBytes) => {
+  test('is decoded into connect, request, auth and SASL messages', () => {
     const bytes = Buffer.concat([
       connect,
       request(1, 4, jute.string('/')),
@@ -40,40 +40,40 @@ describe.each([1, 3, 7, 10_000])('bytes in pieces of %i', (pieceBytes) => {
     ]);
   });
 
-  test('a word, and nothing after it', () => {
+  test('ends after a four-letter command', () => {
     expect(admit(Buffer.concat([Buffer.from('ruok\r\nruok'), connect]), pieceBytes)).toMatchObject([
       { kind: 'word', word: 'ruok' },
     ]);
   });
 
-  test('four letters that are no word', () => {
+  test('closes the connection if it starts with four letters that are not a command', () => {
     expect(admit(Buffer.from('GET / HTTP/1.1\r\n\r\n'), pieceBytes)).toEqual([
       { kind: 'close', reason: expect.stringContaining('a frame of 1195725856 bytes') as unknown },
     ]);
   });
 });
 
-describe('what ends a connection', () => {
+describe('the client input decoder', () => {
   test.each([
     ['a frame above the limit', Buffer.concat([connect, jute.int(1001)]), 'the limit is 1000'],
     ['a negative length', Buffer.concat([connect, jute.int(-5)]), 'a frame of -5 bytes'],
     ['a short connect request', frame(Buffer.alloc(10)), 'truncated'],
     ['a request without a header', Buffer.concat([connect, frame(Buffer.alloc(7))]), 'truncated'],
     ['an auth packet that cannot be read', Buffer.concat([connect, request(-4, 100, jute.int(0))]), 'truncated'],
-  ])('%s', (_what, bytes, reason) => {
+  ])('closes the connection on %s', (_what, bytes, reason) => {
     expect(admit(Buffer.concat([bytes, request(9, 4)]), 10_000).at(-1)).toEqual({
       kind: 'close',
       reason: expect.stringContaining(reason) as unknown,
     });
   });
 
-  test.each([0, 10, 99, -1, -100, 13, 20, -10])('operation %i is not for clients', (type) => {
+  test.each([0, 10, 99, -1, -100, 13, 20, -10])('reports operation %i as unknown and stops decoding', (type) => {
     expect(admit(Buffer.concat([connect, request(1, type), request(2, 4)]), 10_000).slice(1)).toEqual([
       { kind: 'unknown', xid: 1, type },
     ]);
   });
 
-  test('a frame of exactly the limit is taken', () => {
+  test('accepts a frame of exactly the size limit', () => {
     const bytes = Buffer.concat([connect, request(1, 4, Buffer.alloc(992))]);
     expect(admit(bytes, 10_000)).toHaveLength(2);
     expect(admit(bytes, 10_000, 999).at(-1)?.kind).toBe('close');

@@ -1,4 +1,4 @@
-/** Local sessions, at a leader and at a server that has one; and what a member does with requests before it decides. */
+/** Tests local sessions on leaders and learners, and how a member upgrades them before it processes a request. */
 
 import { describe, expect, test } from 'vitest';
 import { LearnerRole } from '../../../../src/server/roles/learner-role.ts';
@@ -23,8 +23,8 @@ const leader = (): LeaderSessions =>
 const learner = (known: readonly (readonly [bigint, number])[] = []): LearnerSessions =>
   new LearnerSessions(OWN, known, new LocalSessions(TICK_MS, 0));
 
-describe('a leader', () => {
-  test('takes the local sessions of others for alive, and its own unknown ones for expired', () => {
+describe('LeaderSessionTracker', () => {
+  test('treats the local sessions of other servers as alive, and its own unknown sessions as expired', () => {
     const sessions = leader();
     expect(sessions.check(OTHERS, 3)).toBe(0);
     expect(sessions.check(OWN)).toBe(EXPIRED);
@@ -33,7 +33,7 @@ describe('a leader', () => {
     expect(without.check(OTHERS, 3)).toBe(EXPIRED);
   });
 
-  test('lets nobody come back with a local session but at its own server', () => {
+  test('lets a local session be resumed only on its own server', () => {
     const sessions = leader();
     sessions.local?.open(OWN, 4000, 0);
     expect(sessions.touchGlobal(OWN, 4000, 0)).toBe(false);
@@ -42,7 +42,7 @@ describe('a leader', () => {
     expect(sessions.touchGlobal(OTHERS, 4000, 0)).toBe(true);
   });
 
-  test('judges a session that is both by what the whole ensemble knows', () => {
+  test('uses the global state for a session that is both local and global', () => {
     const sessions = leader();
     sessions.local?.open(OWN, 4000, 0);
     expect(sessions.check(OWN)).toBe(0);
@@ -55,19 +55,19 @@ describe('a leader', () => {
     expect(sessions.check(OWN)).toBe(EXPIRED);
   });
 
-  test('carries nothing out for a session that was closed, although it may be a local one of another server', () => {
+  test('rejects a closed session even if its id could be a local session of another server', () => {
     const sessions = leader();
     sessions.track(OTHERS, 4000, 0);
     sessions.setClosing(OTHERS);
     sessions.remove(OTHERS);
     expect(sessions.check(OTHERS, 3)).toBe(EXPIRED);
     expect(sessions.check(OTHERS + 1n, 3)).toBe(0);
-    // Opened anew, it lives.
+    // The session is valid again after it is tracked again.
     sessions.track(OTHERS, 4000, 0);
     expect(sessions.check(OTHERS, 3)).toBe(0);
   });
 
-  test('gives out no id twice', () => {
+  test('never issues an id that is in use', () => {
     const sessions = leader();
     const first = sessions.newId();
     sessions.local?.open(first + 1n, 4000, 0);
@@ -75,8 +75,8 @@ describe('a leader', () => {
   });
 });
 
-describe('a server that has a leader', () => {
-  test('listens to its local sessions, to those it upgrades, and to those the ensemble knows', () => {
+describe('LearnerSessionTracker', () => {
+  test('accepts touches for local, upgrading and global sessions', () => {
     const sessions = learner([[OTHERS, 5000]]);
     sessions.local?.open(OWN, 4000, 0);
     expect([OWN, OTHERS, OWN + 1n].map((id) => sessions.touch(id, 4000, 0))).toEqual([true, true, false]);
@@ -92,7 +92,7 @@ describe('a server that has a leader', () => {
     expect(sessions.touch(OWN, 4000, 0)).toBe(false);
   });
 
-  test('upgrades with the timeout that the session began with, and only once', () => {
+  test('upgrades a session once, with its original timeout', () => {
     const { local } = learner();
     local?.open(OWN, 4000, 0);
     local?.touch(OWN, 9000, 0);
@@ -100,7 +100,7 @@ describe('a server that has a leader', () => {
     expect(local?.upgrade(OWN)).toBeNull();
   });
 
-  test('lets its local sessions expire itself', () => {
+  test('expires its own local sessions', () => {
     const { local } = learner();
     local?.open(OWN, 4000, 0);
     expect(local?.expire(4000)).toEqual([]);
@@ -109,7 +109,7 @@ describe('a server that has a leader', () => {
   });
 });
 
-describe('screening', () => {
+describe('LocalSessionUpgrader', () => {
   const request = (type: number, body: Uint8Array): Request => ({
     connection: 1,
     sessionId: OWN,
@@ -126,7 +126,7 @@ describe('screening', () => {
   };
   const EPHEMERAL = ask.create('/e', null, 1);
 
-  test('opens the session before the request that wants an ephemeral node, once', () => {
+  test('inserts createSession once, before the first ephemeral create', () => {
     const screen = screening();
     expect(screen.screen(request(1, EPHEMERAL)).map(({ type, connection }) => [type, connection])).toEqual([
       [-10, null],
@@ -136,19 +136,19 @@ describe('screening', () => {
     expect(screening({ isLocal: false }).screen(request(1, EPHEMERAL))).toHaveLength(1);
   });
 
-  test('says what the node will come to where upgrades are off', () => {
+  test('marks an ephemeral create for rejection when upgrading is disabled', () => {
     const [only, ...more] = screening({ upgrades: false }).screen(request(1, EPHEMERAL));
     expect(only).toMatchObject({ type: 1, ephemeralRefusal: -120 });
     expect(more).toEqual([]);
   });
 
-  test('marks the end of a local session, and of no other', () => {
+  test('marks closeSession as local only for a local session', () => {
     expect(screening().screen(request(-11, jute.int(0)))).toMatchObject([{ local: true }]);
     expect(screening({ isLocal: false }).screen(request(-11, jute.int(0)))[0]?.local).toBeUndefined();
   });
 });
 
-describe('a server that has a leader', () => {
+describe('LearnerRole', () => {
   const request = (cxid: number, more: Partial<Request> = {}): Request => ({
     connection: 1,
     sessionId: OWN,
@@ -167,7 +167,7 @@ describe('a server that has a leader', () => {
     return answer;
   };
 
-  test('tells of an early refusal, and of the end of a local session, behind what was asked before', () => {
+  test('replies to an early rejection and to a local closeSession only after earlier requests', () => {
     expect(step(request(1))).toEqual([]);
     expect(step(request(2, { refusal: -102 }))).toEqual([]);
     expect(step(request(3, { type: -11, local: true }))).toEqual([]);

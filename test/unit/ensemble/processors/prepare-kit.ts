@@ -1,4 +1,4 @@
-/** A PrepRequestProcessor over a real database, with requests made in a line. */
+/** A PrepRequestProcessor on a real database, with helpers that issue a request in one call. */
 
 import { seededRandom } from '../../../../src/core/base/random.ts';
 import type { Id } from '../../../../src/core/model/acl.ts';
@@ -24,7 +24,7 @@ export class Bench {
   readonly outstanding: OutstandingChanges;
   readonly prepProcessor: PrepRequestProcessor;
   wallMs = 1_000_000;
-  /** What quotas had to say. */
+  /** The quota violations that were reported. */
   readonly quotaNotes: string[] = [];
 
   constructor(options: Partial<PrepareOptions> = {}) {
@@ -61,7 +61,7 @@ export class Bench {
     this.quotaNotes.push(`${top} ${what} ${used}/${limit}${hard ? ' refused' : ''}`);
   };
 
-  /** Decides a write; it stays in flight. */
+  /** Prepares a write and leaves it outstanding. */
   prepare(type: number, body: Uint8Array = new Uint8Array(0), more: Partial<Request> = {}): Transaction {
     this.wallMs += 10;
     const request: Request = {
@@ -83,13 +83,13 @@ export class Bench {
     return applied;
   }
 
-  /** Decides a write and applies it at once. */
+  /** Prepares a write and applies it immediately. */
   run(type: number, body?: Uint8Array, more?: Partial<Request>): Applied & { readonly txn: Transaction } {
     const txn = this.prepare(type, body, more);
     return { ...this.apply(txn), txn };
   }
 
-  /** 0, or the code with which a write was refused. */
+  /** Runs a write and returns its error code, or 0 if it succeeded. */
   code(type: number, body?: Uint8Array, more?: Partial<Request>): number {
     const { txn } = this.run(type, body, more);
     return txn.body.type === -1 ? txn.body.err : 0;

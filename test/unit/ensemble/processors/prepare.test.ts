@@ -12,7 +12,7 @@ const closed = jute.vector([jute.acl(31, 'digest', 'bob:x')]);
 const acl = (perms: number): Uint8Array => jute.vector([jute.acl(perms, 'world', 'anyone')]);
 
 describe('the order of checks', () => {
-  test('of create: what is looked at first decides the answer', () => {
+  test('determines which error create returns', () => {
     const bench = new Bench({ extendedTypes: false });
     bench.run(1, ask.create('/shut', '', 0, acl(1)));
     bench.run(1, ask.create('/eph', '', 1));
@@ -29,7 +29,7 @@ describe('the order of checks', () => {
     expect(bench.code(1, ask.create('/eph', ''))).toBe(-110);
   });
 
-  test('of delete, setData and setACL', () => {
+  test('determines which error delete, setData and setACL return', () => {
     const bench = new Bench();
     bench.run(1, ask.create('/shut', '', 0, acl(4)));
     bench.run(1, ask.create('/shut/a', ''));
@@ -54,7 +54,7 @@ describe('the order of checks', () => {
     expect(bench.code(7, ask.setAcl('/dir', open, 0))).toBe(0);
   });
 
-  test('of reconfig', () => {
+  test('determines which error reconfig returns', () => {
     const body = encode(ReconfigRequest, {
       joiningServers: null,
       leavingServers: '3',
@@ -67,8 +67,8 @@ describe('the order of checks', () => {
   });
 });
 
-describe('a refused write', () => {
-  test('uses up a zxid and changes nothing', () => {
+describe('a rejected write', () => {
+  test('consumes a zxid and changes nothing', () => {
     const bench = new Bench();
     const { digest } = bench.database.tree;
     const { txn } = bench.run(5, ask.setData('/missing', ''));
@@ -82,8 +82,8 @@ describe('a refused write', () => {
   });
 });
 
-describe('writes in flight', () => {
-  test('are seen by the writes after them', () => {
+describe('outstanding writes', () => {
+  test('are visible to later writes', () => {
     const bench = new Bench();
     const txns = [
       bench.prepare(1, ask.create('/a', '1')),
@@ -117,7 +117,7 @@ describe('writes in flight', () => {
     expect(bench.database.digestMismatches).toBe(0);
   });
 
-  test('of a session that is closed go with it', () => {
+  test('count when closeSession collects the session\'s ephemerals', () => {
     const bench = new Bench();
     bench.run(1, ask.create('/old', '', 1));
     bench.run(1, ask.create('/gone', '', 1));
@@ -134,7 +134,7 @@ describe('writes in flight', () => {
     expect(bench.database.digestMismatches).toBe(0);
   });
 
-  test('a closing without paths, as before 3.6', () => {
+  test('can include a closeSession without paths, as before 3.6', () => {
     const bench = new Bench({ closeSessionPaths: false });
     bench.run(1, ask.create('/e', '', 1));
     expect(bench.run(-11).txn.body).toEqual({ type: -11, paths: null });
@@ -144,7 +144,7 @@ describe('writes in flight', () => {
   test.each([
     ['as many as other members surely take in are named', 3 * (4 + 8), true],
     ['more are not, and no digest stands where their names would be', 3 * (4 + 8) - 1, false],
-  ])('a closing with many paths: %s', (_what, requestBytesMax, named) => {
+  ])('can include a closeSession with many paths: %s', (_what, requestBytesMax, named) => {
     const bench = new Bench({ requestBytesMax });
     const paths = ['/ä-node', '/ö-node', '/ü-node'];
     for (const path of paths) bench.run(1, ask.create(path, '', 1));
@@ -167,7 +167,7 @@ describe('multi', () => {
         )
       : [body];
 
-  test('sees its own parts, and leaves nothing of a failed one', () => {
+  test('sees its own earlier operations, and rolls back completely on failure', () => {
     const bench = new Bench();
     const good = bench.prepare(
       14,
@@ -198,7 +198,7 @@ describe('multi', () => {
     expect(bench.database.tree.node('/m')?.version).toBe(1);
   });
 
-  test('the flags say what a create is; a TTL needs its own kind of part', () => {
+  test('derives the create type from the flags, and requires createTTL for TTL flags', () => {
     const bench = new Bench();
     const kinds = bench.run(
       14,
@@ -218,7 +218,7 @@ describe('multi', () => {
     expect(bench.database.digestMismatches).toBe(0);
   });
 
-  test('an empty one is a transaction', () => {
+  test('creates a transaction even when it is empty', () => {
     expect(new Bench().run(14, ask.multi()).txn).toMatchObject({ header: { zxid: 3n, type: 14 }, body: { parts: [] } });
   });
 });
@@ -233,7 +233,7 @@ describe('quotas', () => {
     return bench;
   }
 
-  test('hard limits hold for creations, data and multi', () => {
+  test('enforce hard limits on create, setData and multi', () => {
     const bench = limited('count=-1,bytes=-1=;byteHardLimit=5;countHardLimit=3');
     expect(bench.code(1, ask.create('/q/a', 'cd'))).toBe(0);
     expect(bench.code(1, ask.create('/q/b', 'ef'))).toBe(-125);
@@ -248,7 +248,7 @@ describe('quotas', () => {
     expect(bench.code(1, ask.create('/elsewhere', 'abcdefgh'))).toBe(0);
   });
 
-  test('soft limits are only told of, and only where no hard one is set', () => {
+  test('only report a soft limit, and only if no hard limit is set', () => {
     const bench = limited('count=1,bytes=1=;byteHardLimit=9');
     expect(bench.code(1, ask.create('/q/a', 'abc'))).toBe(0);
     expect(bench.code(1, ask.create('/elsewhere', 'abc'))).toBe(0);
@@ -257,8 +257,8 @@ describe('quotas', () => {
   });
 });
 
-describe('containers', () => {
-  test('go when they are asked to, unless a child came or they are something else', () => {
+describe('deleteContainer', () => {
+  test('deletes a container, but not one with an outstanding child or another kind of znode', () => {
     const bench = new Bench();
     bench.run(19, ask.create('/c', '', 4));
     bench.run(1, ask.create('/e', '', 1));
@@ -273,9 +273,12 @@ describe('containers', () => {
   });
 });
 
-/** Any writes in any order, many in flight: what is decided can be applied as decided, and the digest is foretold. */
+/**
+ * Issues random writes with many outstanding. Each prepared transaction must apply cleanly and match its predicted
+ * digest.
+ */
 describe.each([1, 2, 3, 4])('random writes, seed %i', (seed) => {
-  test('are applied as they were decided', () => {
+  test('are applied exactly as they were prepared', () => {
     const random = seeded(seed);
     const pick = <T>(items: readonly T[]): T => items[below(random, items.length)] as T;
     const bench = new Bench();

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Clock } from '../../../../src/core/base/clock.ts';
 import { quotaNotes } from '../../../../src/server/processors/prepare/quota-notes.ts';
 
-test('a quota that is passed is told of once a minute', () => {
+test('an exceeded quota is logged once a minute', () => {
   const told: unknown[] = [];
   let nowMs = 5;
   const clock: Clock = { wallMs: () => 0, monotonicMs: () => nowMs, after: () => () => undefined };

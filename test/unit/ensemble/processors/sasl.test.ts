@@ -1,4 +1,4 @@
-/** What no live server shows of SASL; logins themselves are compared with Apache's in test/interop/server-sasl.test.ts. */
+/** Tests SASL details that a live server does not expose. The interop tests compare real logins with Apache's. */
 
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../../src/core/base/random.ts';
@@ -7,8 +7,8 @@ import { DigestMd5Exchange } from '../../../../src/core/wire/sasl/digest-md5-ser
 import { parseDirectives } from '../../../../src/core/wire/sasl/directives.ts';
 import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
 
-describe('directives', () => {
-  test('are tokens and quoted texts', () => {
+describe('DIGEST-MD5 directives', () => {
+  test('are parsed as tokens and quoted strings', () => {
     expect([...(parseDirectives(' A=b,\tc = "d\\"e, f\\\\" ,,nc=00000001') ?? [])]).toEqual([
       ['a', 'b'],
       ['c', 'd"e, f\\'],
@@ -17,15 +17,15 @@ describe('directives', () => {
     expect(parseDirectives('')?.size).toBe(0);
   });
 
-  test.each(['a', 'a=b c=d', 'a=b,A=c', '=b', 'a="b', 'a="b"c', 'a="b\\'])('%s is malformed', (text) => {
+  test.each(['a', 'a=b c=d', 'a=b,A=c', '=b', 'a="b', 'a="b"c', 'a="b\\'])('are rejected as malformed: %s', (text) => {
     expect(parseDirectives(text)).toBeNull();
   });
 });
 
-describe('an exchange', () => {
+describe('a DIGEST-MD5 server exchange', () => {
   const tools = { random: seededRandom(1), digests: nodeDigests, users: new Map([['bob', 'secret']]) };
 
-  test('has a nonce of its own', () => {
+  test('uses a new nonce each time', () => {
     const challenges = [1, 2].map(() => {
       const answer = new DigestMd5Exchange(tools).next(new Uint8Array(0));
       return answer.kind === 'challenge' ? String.fromCharCode(...answer.token) : answer.kind;
@@ -34,7 +34,7 @@ describe('an exchange', () => {
     expect(challenges[1]).not.toBe(challenges[0]);
   });
 
-  test('is over after one response: a password cannot be guessed twice against one nonce', () => {
+  test('ends after one response, so a nonce allows only one password guess', () => {
     const exchange = new DigestMd5Exchange(tools);
     exchange.next(new Uint8Array(0));
     expect(exchange.next(encodeUtf8('nonsense'))).toMatchObject({

@@ -10,13 +10,13 @@ describe('session passwords', () => {
     [0x100000000000000n, 'f22acd4a97e69d6d20a49bb638eadb38'],
     [0x1000abcdef12345n, 'e7702c0c2452d662998db73ba0a4f013'],
     [0x10000113c830000n, 'dfee754a8040fc0c55425b47c9e471d1'],
-  ])('of %s are those of java.util.Random', (id, hex) => {
+  ])('match java.util.Random for the session id %s', (id, hex) => {
     expect(toHex(sessionPassword(id))).toBe(hex);
     expect(isSessionPassword(id, fromHex(hex))).toBe(true);
     expect(isSessionPassword(id + 1n, fromHex(hex))).toBe(false);
   });
 
-  test('never fit session 0, or be missing', () => {
+  test('are invalid for session 0, and when missing or empty', () => {
     expect(isSessionPassword(0n, sessionPassword(0n))).toBe(false);
     expect(isSessionPassword(1n, null)).toBe(false);
     expect(isSessionPassword(1n, new Uint8Array(0))).toBe(false);
@@ -24,7 +24,7 @@ describe('session passwords', () => {
 });
 
 describe('session ids', () => {
-  test('carry the server in the top byte and go up from the time', () => {
+  test('have the server id in the top byte and count up from the start time', () => {
     const id = firstSessionId(1, 0x1234_5678);
     expect(id).toBe((1n << 56n) | (0x1234_5678n << 16n));
     expect(firstSessionId(0x80, 0)).toBe(-(1n << 63n) + 1n);
@@ -36,7 +36,7 @@ describe('session ids', () => {
 });
 
 describe('the session tracker', () => {
-  test('expires in whole ticks, after the timeout and within a tick more', () => {
+  test('expires a session at the first tick after its timeout', () => {
     const tracker = new SessionTracker(1000, 1n, 500);
     tracker.track(1n, 3000, 500);
     tracker.track(2n, 3000, 1400);
@@ -52,7 +52,7 @@ describe('the session tracker', () => {
     expect(tracker.nextDeadlineMs).toBe(10_000);
   });
 
-  test('a touch moves the deadline, and a closing session cannot be touched', () => {
+  test('extends the deadline on a touch, unless the session is closing', () => {
     const tracker = new SessionTracker(1000, 1n, 0);
     tracker.track(1n, 2000, 0);
     expect(tracker.touch(1n, 2000, 1500)).toBe(true);
@@ -63,7 +63,7 @@ describe('the session tracker', () => {
     expect(tracker.touch(9n, 2000, 0)).toBe(false);
   });
 
-  test('what it says of a session', () => {
+  test('returns the right error codes for live, unknown, expired and removed sessions', () => {
     const tracker = new SessionTracker(1000, 1n, 0);
     tracker.track(1n, 2000, 0);
     expect([tracker.check(1n), tracker.check(2n), tracker.checkGlobal(1n), tracker.checkGlobal(2n)]).toEqual([
@@ -93,16 +93,16 @@ describe('a connect request', () => {
     [1, 1000],
     [-1, 1000],
     [99_999, 10_000],
-  ])('timeout %i becomes %i', (asked, given) => {
+  ])('with timeout %i is granted %i', (asked, given) => {
     expect(decideAttachment({ ...request, timeoutMs: asked }, facts)).toEqual({ kind: 'create', timeoutMs: given });
   });
 
-  test('of a client that has seen more than this server', () => {
+  test('is rejected if the client has seen a later zxid than the server', () => {
     expect(decideAttachment({ ...request, lastZxidSeen: 8n }, facts).kind).toBe('close');
     expect(decideAttachment({ ...request, lastZxidSeen: 7n }, facts).kind).toBe('create');
   });
 
-  test('to take a session up again', () => {
+  test('that resumes a session has its password checked', () => {
     const again = { ...request, sessionId: 5n };
     expect(decideAttachment({ ...again, password: sessionPassword(5n) }, facts)).toMatchObject({
       kind: 'attach',
@@ -114,7 +114,7 @@ describe('a connect request', () => {
     });
   });
 
-  test('to a read-only server: only of who may read only, and with no session of the ensemble', () => {
+  test('to a read-only server needs the read-only flag and must not resume a global session', () => {
     const here = { ...facts, readOnly: { isEnsembleSession: (id: bigint) => id === 5n } };
     const kinds = [null, false, true].map((readOnly) => decideAttachment({ ...request, readOnly }, here).kind);
     expect(kinds).toEqual(['close', 'close', 'create']);
@@ -127,7 +127,7 @@ describe('a connect request', () => {
     expect(connectResponse(null, true, true).readOnly).toBe(true);
   });
 
-  test('is answered with the read-only byte only if it had one', () => {
+  test('is answered with the read-only byte only if it contained one', () => {
     expect(connectResponse({ id: 5n, timeoutMs: 9 }, true)).toMatchObject({
       sessionId: 5n,
       timeoutMs: 9,

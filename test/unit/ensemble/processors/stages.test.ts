@@ -16,8 +16,8 @@ const read = (sessionId: bigint, cxid: number): Request => ({
 });
 const cxids = (requests: readonly Request[]): number[] => requests.map(({ cxid }) => cxid);
 
-describe('the commit gate', () => {
-  test('lets reads pass that wait for nothing of their own', () => {
+describe('CommitProcessor', () => {
+  test('holds a read only if its own session has a pending write', () => {
     const gate = new CommitProcessor();
     gate.write(1n);
     expect(gate.read(read(2n, 1))).toBe(true);
@@ -25,7 +25,7 @@ describe('the commit gate', () => {
     expect(gate.heldReads).toBe(1);
   });
 
-  test('releases reads behind the write before them, and no further', () => {
+  test('releases reads when the preceding write commits, up to the next write', () => {
     const gate = new CommitProcessor();
     gate.write(1n);
     gate.read(read(1n, 2));
@@ -41,15 +41,15 @@ describe('the commit gate', () => {
     expect(gate.heldReads).toBe(0);
   });
 
-  test('a commit that nobody waits for is a bug', () => {
+  test('throws on a commit for a session without a pending write', () => {
     expect(() => new CommitProcessor().committed(1n)).toThrow('no write of session 1 is awaited');
   });
 });
 
-describe('nodes whose time is up', () => {
+describe('znode expiry', () => {
   const rules = { neverUsedMs: 5000, extendedTypes: true };
 
-  test('containers: once used, or never used for long', () => {
+  test('selects an empty container that had children, or that stayed unused for too long', () => {
     const bench = new Bench();
     for (const path of ['/used', '/busy', '/fresh']) bench.run(19, ask.create(path, '', 4));
     for (const path of ['/used/c', '/busy/c']) bench.run(1, ask.create(path, ''));
@@ -60,7 +60,7 @@ describe('nodes whose time is up', () => {
     expect(expiredNodes(bench.database.tree, bench.wallMs + 5100, { ...rules, neverUsedMs: 0 })).toEqual(['/used']);
   });
 
-  test('TTL nodes: without children, not set for their time', () => {
+  test('selects a TTL znode that has no children and was not modified within its TTL', () => {
     const bench = new Bench();
     bench.run(21, ask.createTtl('/t', 1000n));
     const { wallMs } = bench;

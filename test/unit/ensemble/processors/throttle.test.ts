@@ -1,4 +1,4 @@
-/** What is held up or turned away: sessions by tokens, requests by number and by time, large requests by bytes. */
+/** Tests throttling: sessions by tokens, requests by count and waiting time, and large requests by bytes. */
 
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../../src/core/base/random.ts';
@@ -14,16 +14,16 @@ import { TestClock } from '../server/harness.ts';
 const settings = (keys: Record<string, string>) =>
   readThrottleSettings(new Map(Object.entries(keys).map(([key, value]) => [`zookeeper.${key}`, value])));
 
-describe('the throttle of connections', () => {
+describe('ConnectionThrottle', () => {
   const throttle = (keys: Record<string, string>) =>
     new ConnectionThrottle(settings(keys).connections, seededRandom(7), 0);
 
-  test('without tokens nobody is held up', () => {
+  test('admits every connection when no token limit is set', () => {
     const open = throttle({});
     for (let i = 0; i < 1000; i++) expect(open.take(1, 0)).toBe(true);
   });
 
-  test('tokens come back with time, never more than there may be', () => {
+  test('refills tokens over time, up to the maximum', () => {
     const limited = throttle({
       connection_throttle_tokens: '3',
       connection_throttle_fill_time: '10',
@@ -37,7 +37,7 @@ describe('the throttle of connections', () => {
     expect(taken(1000)).toBe(3);
   });
 
-  test('the chance to be turned away grows while nothing is left, and shrinks again', () => {
+  test('raises the drop probability while no tokens are left, and lowers it later', () => {
     const blue = throttle({
       connection_throttle_tokens: '2',
       connection_throttle_fill_time: '1000',
@@ -55,7 +55,7 @@ describe('the throttle of connections', () => {
     expect(blue.dropChance).toBe(0.5);
   });
 
-  test('weights: tokens count whole global sessions, and a weight that makes no sense is replaced', () => {
+  test('scales the tokens by the global session weight, and replaces invalid weights', () => {
     expect(
       settings({ connection_throttle_tokens: '5', connection_throttle_weight_enabled: 'true' }).connections,
     ).toMatchObject({
@@ -73,7 +73,7 @@ describe('the throttle of connections', () => {
     ).toEqual({ global: 4, local: 4, renew: 2 });
   });
 
-  test('what is no number is named', () => {
+  test('names the key of an invalid setting', () => {
     expect(() => settings({ connection_throttle_tokens: '-1' })).toThrow('zookeeper.connection_throttle_tokens=-1');
     expect(() => settings({ connection_throttle_drop_increase: 'much' })).toThrow(
       'zookeeper.connection_throttle_drop_increase=much: a number is needed',
@@ -81,7 +81,7 @@ describe('the throttle of connections', () => {
   });
 });
 
-test('large requests', () => {
+test('LargeRequestLimiter limits the total bytes of large requests, unless it is disabled', () => {
   const large = new LargeRequests(100, 1000);
   expect(large.take(900)).toBe(true);
   expect(large.take(100)).toBe(true);
@@ -93,7 +93,7 @@ test('large requests', () => {
   expect(new LargeRequests(-1, 1).take(1_000_000)).toBe(true);
 });
 
-describe('the throttle of requests', () => {
+describe('RequestThrottler', () => {
   function stage(keys: Record<string, string>) {
     const clock = new TestClock();
     const stats = new ServerStats();
@@ -150,13 +150,13 @@ describe('the throttle of requests', () => {
     };
   }
 
-  test('off, it is not felt', () => {
+  test('passes every request through when it is disabled', () => {
     const { ask, done } = stage({});
     for (let i = 0; i < 5; i++) ask(1, i);
     expect(done()).toEqual([0, 1, 2, 3, 4]);
   });
 
-  test('lets in as many as may be, in order', () => {
+  test('admits requests in order, up to the limit', () => {
     const { ask, done, finish, throttle, count } = stage({ request_throttle_max_requests: '2' });
     for (let i = 0; i < 5; i++) ask(i, i);
     expect(done()).toEqual([0, 1]);
@@ -167,7 +167,7 @@ describe('the throttle of requests', () => {
     expect(count('request_throttle_wait_count')).toBeGreaterThan(0);
   });
 
-  test('drops what nobody waits for, and all that its connection asked; a session ends all the same', async () => {
+  test('drops all requests of a closed connection, but not a closeSession from the server', async () => {
     const { ask, done, world, clock, waiterOf, count } = stage({ request_throttle_max_requests: '1' });
     ask(9, 0);
     ask(1, 1);
@@ -186,7 +186,7 @@ describe('the throttle of requests', () => {
     expect(done()).toEqual([0, 2, 5]);
   });
 
-  test('by latency: what waited longer than its session may be silent goes, with its connection', async () => {
+  test('drops a request that waited longer than the session timeout, and closes its connection', async () => {
     const { ask, world, clock, waiterOf } = stage({
       request_throttle_max_requests: '1',
       request_stale_latency_check: 'true',
@@ -200,7 +200,7 @@ describe('the throttle of requests', () => {
     expect(waiterOf(1).ended).toBe(true);
   });
 
-  test('what waited too long is turned away in its turn, but for pings and what begins and ends sessions', async () => {
+  test('rejects requests in order after throttled_op_wait_time, except pings and session operations', async () => {
     const { ask, world, clock, finish, count } = stage({
       request_throttle_max_requests: '1',
       throttled_op_wait_time: '50',
@@ -226,7 +226,7 @@ describe('the throttle of requests', () => {
   });
 });
 
-test('voters share what may be outstanding; a server alone, two voters and an observer do not', () => {
+test('the outstanding limit is divided among the followers, except standalone, with two voters or on an observer', () => {
   const shares = [1, 2, 3, 4, 5, 7].map((voters) => outstandingLimit(1000, voters));
   expect(shares).toEqual([1000, 1000, 500, 333, 250, 166]);
   expect(outstandingLimit(1000, null)).toBe(1000);

@@ -1,4 +1,4 @@
-/** Names of certificates' owners as Java writes and reads them. What is expected here was given by Java 17. */
+/** Tests that certificate subjects are formatted and parsed as in Java. The expected values come from Java 17. */
 
 import { describe, expect, test } from 'vitest';
 import { isDistinguishedName } from '../../../../src/server/processors/auth/x509/distinguished-name.ts';
@@ -25,8 +25,8 @@ const name = (...sets: readonly Uint8Array[]): string | null =>
 const CN = '0603550403';
 const O = '060355040a';
 
-describe('names of owners', () => {
-  test('the last part first, parts of one set joined', () => {
+describe('subject name formatting', () => {
+  test('reverses the RDNs and joins the attributes of one RDN with a plus sign', () => {
     expect(
       name(
         set(attribute(O, 0x0c, 'Zoo')),
@@ -45,23 +45,23 @@ describe('names of owners', () => {
     ['\ra\r', 'CN=\\\ra\\\r'],
     ['\ta\n', 'CN=\ta\n'],
     ['größe 動物園 😀', 'CN=größe 動物園 😀'],
-  ])('%j', (text, expected) => {
+  ])('escapes %j like Java', (text, expected) => {
     expect(name(set(attribute(CN, 0x0c, text)))).toBe(expected);
   });
 
-  test('what has no word, or is no text, stands as its DER', () => {
+  test('writes DER in hex for an attribute that has no keyword or is not a string', () => {
     expect(name(set(attribute('06092a864886f70d010901', 0x16, 'a@b')))).toBe('1.2.840.113549.1.9.1=#1603614062');
     expect(name(set(attribute(CN, 0x12, '42')))).toBe('CN=#12023432');
     expect(name(set(attribute('0603883703', 0x13, 'x')))).toBe('2.999.3=#130178');
   });
 
-  test('every kind of text is read as UTF-8, as Java does', () => {
+  test('decodes every string type as UTF-8, as Java does', () => {
     for (const tag of [0x13, 0x14, 0x16, 0x1b, 0x0c]) expect(name(set(attribute(CN, tag, 'é')))).toBe('CN=é');
     expect(name(set(attribute(CN, 0x1e, bytes('00610062'))))).toBe('CN=\\00a\\00b');
     expect(name(set(attribute(CN, 0x0c, bytes('ffc32861'))))).toBe('CN=\ufffd\ufffd(a');
   });
 
-  test('what is no certificate has no owner', () => {
+  test('returns null for malformed DER', () => {
     for (const hex of ['', '30', '3000', '30023000', '300430020500', '3080', 'ff'.repeat(20)])
       expect(certificateOwner(bytes(hex))).toBeNull();
     expect(principalName(bytes('3100'))).toBeNull();
@@ -69,7 +69,7 @@ describe('names of owners', () => {
   });
 });
 
-describe('names in ACLs', () => {
+describe('isDistinguishedName', () => {
   test.each([
     '',
     'CN=a',
@@ -98,7 +98,7 @@ describe('names in ACLs', () => {
     'CN=é',
     'CN=\\ a\\ ',
     'CN=a\\\\+OU=b',
-  ])('%j is one', (text) => {
+  ])('accepts %j', (text) => {
     expect(isDistinguishedName(text)).toBe(true);
   });
 
@@ -134,15 +134,15 @@ describe('names in ACLs', () => {
     'C N=a',
     'CN=a;b',
     'CN="a\\\\",O=b',
-  ])('%j is none', (text) => {
+  ])('rejects %j', (text) => {
     expect(isDistinguishedName(text)).toBe(false);
   });
 });
 
-describe('the provider', () => {
+describe('the x509 auth provider', () => {
   const provider = x509Provider('CN=boss');
 
-  test('proves what the certificate says, and nothing without one', () => {
+  test('authenticates the certificate\'s subject, and fails without a certificate', () => {
     expect(provider.authenticate(new Uint8Array(0), '127.0.0.1', null)).toBeNull();
     expect(provider.authenticate(null, '127.0.0.1', 'CN=a')).toEqual([{ scheme: 'x509', id: 'CN=a' }]);
     expect(certificateIdentities('CN=boss', 'CN=boss')).toEqual([
@@ -152,7 +152,7 @@ describe('the provider', () => {
     expect(certificateIdentities('CN=a', null)).toEqual([{ scheme: 'x509', id: 'CN=a' }]);
   });
 
-  test('matches to the letter; the super user matches everybody', () => {
+  test('matches names exactly, except that the super user matches every name', () => {
     expect(provider.matches('CN=a', 'CN=a')).toBe(true);
     expect(provider.matches('CN=a', 'cn=a')).toBe(false);
     expect(provider.matches('CN=boss', 'CN=a')).toBe(true);

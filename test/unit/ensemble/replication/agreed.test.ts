@@ -1,4 +1,4 @@
-/** What members have agreed on is kept, also when a version to come has made it. */
+/** Tests that a configuration which the members have agreed on is retained, even if a future version wrote it. */
 
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
@@ -23,13 +23,13 @@ const agreed = (...text: string[]): Membership => {
   return read;
 };
 
-describe('a configuration that members have agreed on', () => {
-  test('is read with what zoo.cfg here would not allow: one voter with observers, several addresses', () => {
+describe('a configuration that the members have agreed on', () => {
+  test('may use what a local zoo.cfg would reject: one voter with observers, or multiple addresses', () => {
     const { unread, verifier } = agreed('server.1=a:1:2|b:1:2:participant;3', 'server.2=c:1:2:observer;3');
     expect([unread, [...verifier.voters]]).toEqual([null, [1n]]);
   });
 
-  test('keeps what a later version says of clients, and everybody may lead', () => {
+  test('retains unknown client address syntax, and still lets every voter lead', () => {
     const text = [...lines.slice(0, 2), 'server.3=c:1:2:participant;h:3;h:4;quic=h:5', VERSION].join('\n');
     const read = readAgreed(text) as Membership;
     expect(read.unread).toBeNull();
@@ -42,7 +42,7 @@ describe('a configuration that members have agreed on', () => {
     ['a role', [...lines.slice(0, 2), 'server.3=c:1:2:witness;h:3'], 'has the role witness', [1n, 3n]],
     ['another form of address', [...lines, 'server.4=quic!d'], 'server.4=quic!d', [1n, 3n]],
   ])(
-    'with %s that is not known stays as it came, and what can be read of it finds the others',
+    'is preserved verbatim with %s that is unknown, and its readable part still yields the voters',
     (_what, text, problem, voters) => {
       const read = agreed(...text);
       expect(read.unread?.problem).toContain(problem);
@@ -51,12 +51,12 @@ describe('a configuration that members have agreed on', () => {
     },
   );
 
-  test('is none without a version, or without a server that can be found', () => {
+  test('is rejected if it is partly unreadable and has no version or no readable server', () => {
     expect(readAgreed([...lines, 'zone.1=1'].join('\n'))).toContain('zone.1');
     expect(readAgreed(`server.1=here\n${VERSION}`)).toContain('server.1=here');
   });
 
-  test('comes back from its file, whose other mistakes are told', () => {
+  test('round-trips through the dynamic file, whose other errors are still rejected', () => {
     for (const text of [
       [...lines, 'zone.1=1:2'],
       [...lines.slice(0, 2), 'server.3=c:1:2:participant;h:3;h:4;5'],
@@ -72,13 +72,13 @@ describe('a configuration that members have agreed on', () => {
   });
 });
 
-describe('a server that cannot read all of the configuration', () => {
+describe('a server that cannot parse the whole configuration', () => {
   const before = parseMembershipText('server.1=a:1:2;3\nserver.2=b:1:2;3\nserver.3=c:1:2;3\nversion=100000000');
   const config = `server.1=a:1:2:participant;3\nserver.2=b:1:2:participant;3\nserver.3=c:1:2:participant;3\nzone.1=1:2:3\n${VERSION}`;
   const hears = (state: number, leader: bigint, round = 1n): Uint8Array =>
     encodeNotification({ state, leader, zxid: 0n, round, peerEpoch: 0n, config });
 
-  test('adopts it, stands for no election though its id is the highest, and votes for who can lead', () => {
+  test('adopts it and votes for another server, even though its own id is the highest', () => {
     const election = new FastLeaderElection({
       ...ELECTION_DEFAULTS,
       sid: 3n,
@@ -95,14 +95,14 @@ describe('a server that cannot read all of the configuration', () => {
       .send.map(({ payload }) => decodeNotification(payload));
     expect(said.map(({ leader, config: told }) => [leader, told])).toContainEqual([2n, config]);
     expect(election.tick(true, 1_000).outcome).toMatchObject({ state: STATE.following, vote: { leader: 2n } });
-    // Not even when others say that it leads.
+    // The server does not lead even if the others report it as their leader.
     election.look({ lastZxid: 0n, currentEpoch: 0n }, 2_000);
     expect(
       [1n, 2n].map((sid) => election.receive(sid, hears(STATE.following, 3n, election.round), 2_001).outcome),
     ).toEqual([null, null]);
   });
 
-  test('says so once', () => {
+  test('logs one warning', () => {
     const told: string[] = [];
     const logger = { log: (level: string, message: string) => void told.push(`${level}: ${message}`) };
     const configurations = new Configurations(

@@ -1,4 +1,4 @@
-/** Election connections of servers that prove who they are, behind the greeting and before anything else. */
+/** Tests authentication on election connections, which follows the initial message and precedes all votes. */
 
 import { describe, expect, test } from 'vitest';
 import {
@@ -13,7 +13,7 @@ const bytes = (text: string): Uint8Array => Uint8Array.from(text, (char) => char
 const address = (sid: bigint): { host: string; port: number } => ({ host: `server-${sid}`, port: 9 });
 const SAID = electionFrame(bytes('vote'));
 
-/** An exchange of one word each: `?` is answered with `!`, and `x` is wrong. */
+/** Creates a one-character exchange: `?` is answered with `!`, and `x` is rejected. */
 const one = (word: string, answers: string): AuthExchange => ({
   begin: () => ({ send: word === '' ? [] : [bytes(word)], end: null }),
   push: (chunk) => {
@@ -43,7 +43,7 @@ class Host {
     });
   }
 
-  /** What it wants of the network, in short; a frame is `vote`. */
+  /** Summarizes the network effects as short strings. A vote frame appears as `vote`. */
   static shown({ network, delivered }: QuorumCnxEffects): string[] {
     return [
       ...network.map((effect) => {
@@ -63,7 +63,7 @@ class Host {
 const greetingOf = (sid: bigint): Uint8Array => encodeGreeting({ version: 1, sid, addresses: [address(sid)] });
 const joined = (...parts: readonly Uint8Array[]): Uint8Array => Uint8Array.from(parts.flatMap((part) => [...part]));
 
-describe('a server that calls', () => {
+describe('a connecting server', () => {
   const called = (to: bigint): Host => {
     const host = new Host(2n);
     expect(Host.shown(host.connections.send(to, bytes('vote')))).toEqual([`call ${to}`]);
@@ -71,26 +71,26 @@ describe('a server that calls', () => {
     return host;
   };
 
-  test('says its word only when the other side has believed it', () => {
+  test('sends its vote only after authentication succeeds', () => {
     expect(called(1n).data(bytes('!'))).toEqual(['vote']);
   });
 
-  test('takes what came right behind the proof', () => {
+  test('processes data that arrives directly after the exchange', () => {
     expect(called(1n).data(joined(bytes('!'), SAID))).toEqual(['vote', '1 says vote']);
   });
 
-  test('with the smaller id lets go of the connection after the proof, so that it can be called', () => {
+  test('with the smaller id closes the connection after authentication, so that the peer connects back', () => {
     expect(called(3n).data(bytes('!'))).toEqual(['close']);
   });
 
-  test('that is not believed says why, and may call again', () => {
+  test('logs the reason when authentication fails, and can connect again', () => {
     const host = called(1n);
     expect(host.data(bytes('x'))).toEqual(['x', 'close']);
     expect(host.logged).toEqual(['an election connection is closed: it is not believed']);
     expect(Host.shown(host.connections.send(1n, bytes('vote')))).toEqual(['call 1']);
   });
 
-  test('does not wait for ever, nor on a connection that is gone', () => {
+  test('gives up on the exchange after a timeout or a disconnect', () => {
     const slow = called(1n);
     expect(slow.connections.deadlineMs).toBe(100);
     expect(Host.shown(slow.connections.tick(100))).toEqual(['close']);
@@ -100,34 +100,34 @@ describe('a server that calls', () => {
   });
 });
 
-describe('a server that is called', () => {
+describe('an accepting server', () => {
   const caller = (sid: bigint, auth?: PeerAuth): { readonly host: Host; readonly said: string[] } => {
     const host = new Host(2n, auth);
     host.connections.step({ kind: 'accepted', link: 1 }, 0);
     return { host, said: host.data(greetingOf(sid)) };
   };
 
-  test('hears nothing before the proof, and calls a smaller id back only after it', () => {
+  test('delivers votes and connects back to a smaller id only after authentication', () => {
     const larger = caller(3n);
     expect(larger.said).toEqual([]);
     expect(larger.host.data(joined(bytes('?'), SAID))).toEqual(['!', '3 says vote']);
     expect(caller(1n).host.data(bytes('?'))).toEqual(['!', 'close', 'call 1']);
   });
 
-  test('takes greeting, proof and a message in one piece', () => {
+  test('handles the initial message, the exchange and a vote in one chunk', () => {
     const host = new Host(2n);
     host.connections.step({ kind: 'accepted', link: 1 }, 0);
     expect(host.data(joined(greetingOf(3n), bytes('?'), SAID))).toEqual(['!', '3 says vote']);
   });
 
-  test('sends away who proves nothing, at once or in time, and does not call it back', () => {
+  test('closes a connection that fails or times out in authentication, and does not connect back', () => {
     expect(caller(1n).host.data(bytes('x'))).toEqual(['x', 'close']);
     const { host } = caller(1n);
     expect(Host.shown(host.connections.tick(100))).toEqual(['close']);
     expect(host.logged).toEqual(['an election connection is closed: it took too long']);
   });
 
-  test('where no proof is demanded, calls back one that has hung up after its greeting', () => {
+  test('connects back to a peer that disconnects after its initial message if authentication is optional', () => {
     const lenient: PeerAuth = {
       ...AUTH,
       called: () => ({ ...one('', '!'), giveUp: () => ({ passed: true, rest: new Uint8Array(0) }) }),

@@ -1,4 +1,4 @@
-/** Who connects to the election port and does not say who it is. */
+/** Tests connections to the election port that never identify themselves. */
 
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
@@ -27,7 +27,7 @@ function connections(): QuorumCnxManager {
 const closed = ({ network }: QuorumCnxEffects): number[] =>
   network.flatMap((effect) => (effect.kind === 'close' ? [effect.link] : []));
 
-test('is sent away in time, and however many there are, a member is heard', () => {
+test('unidentified connections are evicted or time out, and never lock out a member', () => {
   const machine = connections();
   const gone: number[] = [];
   for (let link = 1; link <= 2 * STRANGERS_MAX; link++)

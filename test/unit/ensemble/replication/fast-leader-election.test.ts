@@ -1,4 +1,6 @@
-/** How long an election takes: it waits for better votes only as long as there can be any (FastLeaderElection.finalizeWait). */
+/**
+ * Tests election timing: a server waits for better votes only while one is possible (FastLeaderElection.finalizeWait).
+ */
 
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
@@ -13,14 +15,14 @@ import { STATE, decodeNotification, encodeNotification } from '../../../../src/c
 const membership = parseMembershipText(['1', '2', '3'].map((id) => `server.${id}=n${id}:1:2:participant;3\n`).join(''));
 const EMPTY = { lastZxid: 0n, currentEpoch: 0n };
 
-/** Servers 1 to 3, whose messages arrive in the order in which they were sent, in no time. */
+/** Servers 1 to 3, whose messages arrive instantly and in the order in which they were sent. */
 class Ensemble {
   readonly servers = new Map([1n, 2n, 3n].map((sid) => [sid, electionOf(sid)]));
   readonly outcomes = new Map<bigint, Outcome & { readonly atMs: number }>();
   readonly #mail: { readonly from: bigint; readonly to: bigint; readonly payload: Uint8Array }[] = [];
-  /** Who said what to whom: `2>1 votes 2`. */
+  /** The sent votes, such as `2>1 votes 2`. */
   readonly said: string[] = [];
-  /** `1 from 2` */
+  /** The voters that left a decided server for another candidate. `1 from 2` means that server 1 left server 2. */
   readonly turned = new Set<string>();
   nowMs = 0;
 
@@ -29,7 +31,7 @@ class Ensemble {
     return this;
   }
 
-  /** Delivers what was sent; whoever is not up hears nothing. */
+  /** Delivers the queued messages, and drops those for servers that are not in `up`. */
   deliver(...up: bigint[]): this {
     for (let mail = this.#mail.shift(); mail !== undefined; mail = this.#mail.shift()) {
       if (up.includes(mail.to)) this.#took(mail.to, this.#server(mail.to).receive(mail.from, mail.payload, this.nowMs));
@@ -43,7 +45,7 @@ class Ensemble {
     return this;
   }
 
-  /** `1 follows 3 at 0`, in the order in which they decided. */
+  /** The outcomes in the order of their decision, such as `1 follows 3 at 0`. */
   get decided(): string[] {
     return [...this.outcomes].map(([sid, { state, vote, atMs }]) =>
       state === STATE.leading ? `${sid} leads at ${atMs}` : `${sid} follows ${vote.leader} at ${atMs}`,
@@ -74,7 +76,11 @@ function electionOf(sid: bigint, current = membership, lastSeen = current): Fast
   });
 }
 
-/** Two servers say what they have to say to each other until nothing is left. @returns how many messages that took */
+/**
+ * Exchanges messages between two servers until none is left.
+ *
+ * @returns The number of messages.
+ */
 function talk(
   one: readonly [bigint, FastLeaderElection],
   other: readonly [bigint, FastLeaderElection],
@@ -94,7 +100,7 @@ function talk(
 }
 
 describe('an election', () => {
-  test('ends at once for the leader when all who vote agree, and for the others when it had time to listen', () => {
+  test('ends immediately for the leader when all voters agree, and after a short delay for the others', () => {
     const ensemble = new Ensemble().look(1n, 2n, 3n).deliver(1n, 2n, 3n);
     expect(ensemble.decided).toEqual(['3 leads at 0']);
     ensemble.tick(30, 1n, 2n);
@@ -102,19 +108,19 @@ describe('an election', () => {
     expect([...(ensemble.outcomes.get(3n)?.supporters ?? [])].sort()).toEqual([1n, 2n, 3n]);
   });
 
-  test('waits for one who has not been heard, as that one may have more', () => {
+  test('waits for a silent voter, which could have a later zxid', () => {
     const ensemble = new Ensemble().look(1n, 2n).deliver(1n, 2n);
     expect(ensemble.tick(199, 1n, 2n).deliver(1n, 2n).decided).toEqual([]);
     expect(ensemble.tick(200, 1n, 2n).decided.sort()).toEqual(['1 follows 2 at 200', '2 leads at 200']);
   });
 
-  test('and no longer when that one is heard', () => {
+  test('stops waiting when the last voter has voted', () => {
     const ensemble = new Ensemble().look(2n, 3n).deliver(2n, 3n);
     ensemble.tick(100, 2n, 3n).look(1n).deliver(1n, 2n, 3n).tick(130, 1n, 2n);
     expect(ensemble.decided.sort()).toEqual(['1 follows 3 at 130', '2 follows 3 at 130', '3 leads at 100']);
   });
 
-  test('believes those who have settled meanwhile, although what they had said before came first', () => {
+  test('follows servers that have decided meanwhile, even if their earlier votes arrived first', () => {
     const late = electionOf(1n);
     late.look(EMPTY, 0);
     const said = (state: number, peerEpoch: bigint): Uint8Array =>
@@ -128,7 +134,7 @@ describe('an election', () => {
     });
   });
 
-  test('tells a better vote once to one that begins after it was told', () => {
+  test('resends a better vote once to a server that started after it was first sent', () => {
     const ensemble = new Ensemble().look(2n).deliver();
     ensemble.look(1n).deliver(1n, 2n);
     expect(ensemble.said.filter((line) => line.startsWith('2>1'))).toEqual(['2>1 votes 2', '2>1 votes 2']);
@@ -137,10 +143,10 @@ describe('an election', () => {
   });
 });
 
-describe('a server without a vote', () => {
+describe('a non-voting server', () => {
   const text = 'server.1=n1:1:2;3\nserver.2=n2:1:2;3\nserver.3=n3:1:2:observer;3';
 
-  test('and one that has no leader either come to an end with what they tell each other, whosever round is later', () => {
+  test('and a voter without a leader stop exchanging messages, even if the observer\'s round is later', () => {
     const observed = parseMembershipText(text);
     const voter = electionOf(1n, observed);
     const observer = electionOf(3n, observed);
@@ -152,7 +158,7 @@ describe('a server without a vote', () => {
     expect([observer.round, observer.proposal.leader]).toEqual([1n, 1n]);
   });
 
-  test('is not answered the same again and again, as one of Apache’s asks as often as it is answered', () => {
+  test('does not get the same reply endlessly, because Apache\'s servers answer each reply with a new query', () => {
     const voter = electionOf(1n, parseMembershipText(text));
     voter.look(EMPTY, 0);
     const asks = (round: bigint, nowMs: number): number =>
@@ -164,7 +170,7 @@ describe('a server without a vote', () => {
     expect([asks(2n, 0), asks(2n, 1), asks(3n, 2), asks(3n, 201), asks(3n, 202)]).toEqual([1, 0, 1, 0, 1]);
   });
 
-  test('gives it for a configuration that is being introduced and that it has not seen, though its round is later', () => {
+  test('votes under a pending configuration that it has not seen, even if its round is later', () => {
     const now = parseMembershipText('server.1=n1:1:2;3\nversion=100000000');
     const next = parseMembershipText('server.1=n1:1:2;3\nserver.2=n2:1:2;3\nversion=100000005');
     const leader = electionOf(1n, now, next);
@@ -176,7 +182,7 @@ describe('a server without a vote', () => {
     expect([leader.state, joins.proposal.leader]).toEqual([STATE.leading, 1n]);
   });
 
-  test('follows, and does not observe, when it gets its vote with the configuration that is being introduced', () => {
+  test('follows instead of observing when the pending configuration makes it a voter', () => {
     const observed = parseMembershipText(`${text}\nversion=100000000`);
     const next = parseMembershipText(`${text.replace(':observer', '')}\nversion=100000005`);
     const states = [observed, next].map((lastSeen) => {
@@ -190,7 +196,7 @@ describe('a server without a vote', () => {
     expect(states).toEqual([STATE.observing, STATE.following]);
   });
 
-  test('takes in the configuration of a single voter, whatever standaloneEnabled says here', () => {
+  test('adopts a configuration with a single voter, regardless of the local standaloneEnabled', () => {
     const joins = electionOf(2n);
     joins.look(EMPTY, 0);
     const config = 'server.1=n1:1:2:participant;3\nserver.3=n3:1:2|m3:1:2:observer;3\nversion=100000000';
@@ -203,7 +209,7 @@ describe('a server without a vote', () => {
   });
 });
 
-test('one that has decided hears when a latecomer wins its voter, and not when that has decided too', () => {
+test('a decided server is notified when a late server wins over its voter, unless that voter has also decided', () => {
   const afterLatecomer = (...decided: bigint[]): Ensemble =>
     new Ensemble()
       .look(1n, 2n)

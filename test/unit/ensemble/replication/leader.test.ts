@@ -1,10 +1,10 @@
-/** What a leader says and does, as conversations. Server 1 leads; 2 and 3 follow, 4 observes. */
+/** Tests the leader state machine through message transcripts. Server 1 leads, 2 and 3 follow, and 4 observes. */
 
 import { describe, expect, test } from 'vitest';
 import { zxidOf } from './talk-words.ts';
 import { LeaderTalk, txns } from './talk.ts';
 
-/** A leader that serves epoch 1 with server 2, nothing written yet. */
+/** Creates a leader that serves epoch 1 with server 2 and has no transactions yet. */
 function serving(): LeaderTalk {
   const talk = new LeaderTalk();
   talk.info(2).done().ackEpoch(2, 0, '0:0').ack(2, '1:0').done();
@@ -12,7 +12,7 @@ function serving(): LeaderTalk {
   return talk;
 }
 
-/** It leads epoch 3 after these transactions, with server 2 beside it. */
+/** Creates a leader that has committed these transactions and serves epoch 3 with server 2. */
 function successor(...places: string[]): LeaderTalk {
   const talk = new LeaderTalk({ committed: txns(...places), acceptedEpoch: 2, currentEpoch: 2 });
   talk
@@ -25,8 +25,8 @@ function successor(...places: string[]): LeaderTalk {
   return talk;
 }
 
-describe('an epoch begins', () => {
-  test('fresh servers: a promise is durable before it is asked of others, a quorum has the history before anybody serves', () => {
+describe('a leader that starts an epoch', () => {
+  test('persists acceptedEpoch before LEADERINFO, and serves only when a quorum has the history', () => {
     expect(new LeaderTalk().info(2).done().ackEpoch(2, 0, '0:0').ack(2, '1:0').done().take()).toEqual([
       '< 2 FOLLOWERINFO accepted 0',
       'disk: write acceptedEpoch 1',
@@ -43,7 +43,7 @@ describe('an epoch begins', () => {
     ]);
   });
 
-  test('the leader’s own history on disk is the last that is missing, or the learner’s is', () => {
+  test('also serves when the learner\'s ACK arrives after its own disk write', () => {
     expect(new LeaderTalk().info(2).done().ackEpoch(2, 0, '0:0').done().ack(2, '1:0').take()).toEqual([
       '< 2 FOLLOWERINFO accepted 0',
       'disk: write acceptedEpoch 1',
@@ -60,7 +60,7 @@ describe('an epoch begins', () => {
     ]);
   });
 
-  test('the epoch is above everything that anybody of the quorum has promised', () => {
+  test('picks an epoch above every acceptedEpoch in the quorum', () => {
     expect(new LeaderTalk({ acceptedEpoch: 3, currentEpoch: 2, lastZxid: '2:9' }).info(2, 7).done().take()).toEqual([
       '< 2 FOLLOWERINFO accepted 7',
       'disk: write acceptedEpoch 8',
@@ -69,7 +69,7 @@ describe('an epoch begins', () => {
     ]);
   });
 
-  test('a voter that has promised a later one is not left outside: its leader promises that as well, and goes', () => {
+  test('adopts a voter\'s higher acceptedEpoch and steps down, so that the voter can join the next epoch', () => {
     const talk = serving();
     expect(talk.info(3, 4).done().take()).toEqual([
       '< 3 FOLLOWERINFO accepted 4',
@@ -79,11 +79,11 @@ describe('an epoch begins', () => {
     ]);
   });
 
-  test('an observer that has promised a later one ends nothing', () => {
+  test('keeps leading when an observer has a higher acceptedEpoch', () => {
     expect(serving().info(4, 4, true).take()).toEqual(['< 4 OBSERVERINFO accepted 4', '> 4 LEADERINFO epoch 1']);
   });
 
-  test('an observer and a repeated promise count for nothing', () => {
+  test('does not count an observer or a repeated ACKEPOCH towards the quorum', () => {
     expect(
       new LeaderTalk().info(4, 0, true).info(2).done().ackEpoch(4, 0, '0:0').ackEpoch(2, -1, '0:0').take(),
     ).toEqual([
@@ -98,7 +98,7 @@ describe('an epoch begins', () => {
     ]);
   });
 
-  test('a server that has more is not led', () => {
+  test('disconnects a learner that is ahead of it', () => {
     expect(
       new LeaderTalk({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 })
         .info(2, 1)
@@ -129,24 +129,24 @@ describe('an epoch begins', () => {
     ]);
   });
 
-  test('without a quorum it gives up after initLimit', () => {
+  test('gives up after initLimit without a quorum', () => {
     expect(new LeaderTalk().info(4, 0, true).ticks(21).take()).toEqual([
       '< 4 OBSERVERINFO accepted 0',
       'END no quorum came within 10 ticks',
     ]);
   });
 
-  test('a later configuration than its own is refused', () => {
+  test('disconnects a learner with a later configuration', () => {
     expect(
       new LeaderTalk().hear(2, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 0, configVersion: 1n }).take(),
     ).toEqual(['< 2 FOLLOWERINFO accepted 0', '> 2 is let go']);
   });
 });
 
-describe('a learner is brought up to date', () => {
+describe('learner synchronization', () => {
   const join = (talk: LeaderTalk, end: string): string[] => talk.info(3, 2).ackEpoch(3, 2, end).take().slice(2);
 
-  test('DIFF: it has everything', () => {
+  test('sends an empty DIFF to a learner that is up to date', () => {
     expect(join(successor('2:1', '2:2'), '2:2')).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:2',
       '> 3 DIFF 2:2',
@@ -154,7 +154,7 @@ describe('a learner is brought up to date', () => {
     ]);
   });
 
-  test('DIFF: it lacks the end', () => {
+  test('sends a DIFF with the missing transactions', () => {
     expect(join(successor('2:1', '2:2', '2:3'), '2:1')).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:1',
       '> 3 DIFF 2:3',
@@ -166,7 +166,7 @@ describe('a learner is brought up to date', () => {
     ]);
   });
 
-  test('SNAP: it says a zxid that nobody has, whether the leader’s log reaches back so far or not', () => {
+  test('sends SNAP for the reserved zxid, whether or not the leader’s log reaches back that far', () => {
     const asked = ['< 3 FOLLOWERINFO accepted 3', '> 3 LEADERINFO epoch 3', '< 3 ACKEPOCH epoch -1 at 0:4294967295'];
     const talk = successor('2:1', '2:2').info(3, 3).ackEpoch(3, -1, '0:4294967295');
     expect(talk.done(txns('0:7', '1:1', '2:1')).take()).toEqual([
@@ -183,7 +183,7 @@ describe('a learner is brought up to date', () => {
     ]);
   });
 
-  test('TRUNC: it has more than was ever committed', () => {
+  test('sends TRUNC to a learner with uncommitted transactions', () => {
     const talk = new LeaderTalk({ committed: txns('2:1', '2:2'), acceptedEpoch: 2, currentEpoch: 2 });
     talk.info(2, 2).info(3, 2).done().take();
     expect(talk.ackEpoch(2, 2, '2:2').ackEpoch(3, 1, '2:4').take()).toEqual([
@@ -197,7 +197,7 @@ describe('a learner is brought up to date', () => {
     ]);
   });
 
-  test('TRUNC then DIFF: its end was never committed, and others came after', () => {
+  test('sends TRUNC and then later commits to a learner whose log has diverged', () => {
     expect(join(successor('2:1', '2:2', '2:5'), '2:4')).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:4',
       '> 3 TRUNC 2:2',
@@ -207,7 +207,7 @@ describe('a learner is brought up to date', () => {
     ]);
   });
 
-  test('TRUNC, then what is under way', () => {
+  test('sends outstanding proposals after TRUNC', () => {
     const talk = successor('2:1', '2:2').propose('3:1');
     talk.take();
     expect(join(talk, '2:3')).toEqual([
@@ -218,13 +218,13 @@ describe('a learner is brought up to date', () => {
     ]);
   });
 
-  test('SNAP instead of a TRUNC across an epoch', () => {
+  test('sends SNAP instead of a TRUNC across epochs', () => {
     const talk = successor('1:1', '1:2').propose('3:1').durable('3:1').ack(2, '3:1');
     talk.take();
     expect(join(talk, '2:1')).toEqual(['< 3 ACKEPOCH epoch 2 at 2:1', '> 3 SNAP 3:1', '> 3 NEWLEADER epoch 3']);
   });
 
-  test('late: what is committed as history, what is under way as proposals', () => {
+  test('sends a late learner the committed history and then the outstanding proposals', () => {
     const talk = successor('2:1').propose('3:1').propose('3:2').durable('3:2').ack(2, '3:1');
     talk.take();
     expect(join(talk, '2:1')).toEqual([
@@ -237,7 +237,7 @@ describe('a learner is brought up to date', () => {
     ]);
   });
 
-  test('SNAP: the log on disk does not reach back', () => {
+  test('sends SNAP when the log on disk does not reach back far enough', () => {
     expect(successor('2:8', '2:9').info(3, 2).ackEpoch(3, 2, '2:1').done().take().slice(2)).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:1',
       'disk: read the log from 2:1 for 3',
@@ -247,7 +247,7 @@ describe('a learner is brought up to date', () => {
     ]);
   });
 
-  test('DIFF from the disk: memory does not reach back', () => {
+  test('sends a DIFF from disk when the in-memory log does not reach back far enough', () => {
     expect(
       successor('2:3', '2:4')
         .info(3, 2)
@@ -270,7 +270,7 @@ describe('a learner is brought up to date', () => {
     ]);
   });
 
-  test('an observer gets the history, and nothing that is not committed', () => {
+  test('sends an observer only committed transactions', () => {
     const talk = successor('2:1').propose('3:1').durable('3:1').ack(2, '3:1').propose('3:2');
     talk.take();
     expect(talk.info(4, 0, true).ackEpoch(4, 0, '2:1').ack(4, '3:0').durable('3:2').ack(2, '3:2').take()).toEqual([
@@ -291,7 +291,7 @@ describe('a learner is brought up to date', () => {
     ]);
   });
 
-  test('an observer must come again while too many learners are brought up to date in its way; one that votes never must', () => {
+  test('turns away an observer, but never a voter, while too many syncs of the same type are running', () => {
     const talk = new LeaderTalk({
       acceptedEpoch: 2,
       currentEpoch: 2,
@@ -307,14 +307,14 @@ describe('a learner is brought up to date', () => {
       '< 5 ACKEPOCH epoch 0 at 2:1',
       '> 5 is let go',
     ]);
-    // A snapshot is another way.
+    // Snapshot syncs have their own limit.
     expect(talk.info(6, 0, true).ackEpoch(6, 1, '1:9').done().take()).toContain('> 6 SNAP 3:0');
     expect(talk.info(3, 2).ackEpoch(3, 2, '2:1').take()).toContain('> 3 NEWLEADER epoch 3');
     talk.ack(4, '3:0').ack(3, '3:0');
     expect(talk.info(5, 0, true).ackEpoch(5, 0, '2:1').take()).toContain('> 5 NEWLEADER epoch 3');
   });
 
-  test('one that comes again is a new one, and its former connection is let go', () => {
+  test('treats a reconnecting learner as new and closes its old connection', () => {
     expect(
       serving().hear(22, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 1, configVersion: 0n }).take(),
     ).toEqual(['< 22 FOLLOWERINFO accepted 1', '> 22 LEADERINFO epoch 1', '> 2 is let go']);
@@ -322,7 +322,7 @@ describe('a learner is brought up to date', () => {
 });
 
 describe('transactions', () => {
-  test('are proposed at once, and committed when this server and a quorum have them on disk', () => {
+  test('are proposed immediately, and committed when the leader and a quorum have logged them', () => {
     expect(serving().propose('1:1').ack(2, '1:1').durable('1:1').take()).toEqual([
       'ask: 1:1',
       'disk: log 1:1',
@@ -334,7 +334,7 @@ describe('transactions', () => {
     ]);
   });
 
-  test('are committed in order, however the acknowledgements come', () => {
+  test('are committed in order, even if one ACK covers several', () => {
     expect(serving().propose('1:1').propose('1:2').durable('1:2').ack(2, '1:2').take()).toEqual([
       'ask: 1:1',
       'disk: log 1:1',
@@ -351,7 +351,7 @@ describe('transactions', () => {
     ]);
   });
 
-  test('an observer’s acknowledgement does not count', () => {
+  test('are not committed by an observer’s ACK', () => {
     const talk = serving();
     talk.info(4, 0, true).ackEpoch(4, 0, '0:0').done().ack(4, '1:0').take();
     expect(talk.propose('1:1').durable('1:1').ack(4, '1:1').take()).toEqual([
@@ -363,7 +363,7 @@ describe('transactions', () => {
     ]);
   });
 
-  test('a learner that went away does not count, until it has caught up again', () => {
+  test('are not committed by the ACK of a learner that has since disconnected', () => {
     expect(serving().propose('1:1').ack(2, '1:1').gone(2).durable('1:1').take()).toEqual([
       'ask: 1:1',
       'disk: log 1:1',
@@ -374,7 +374,7 @@ describe('transactions', () => {
     ]);
   });
 
-  test('a sync waits for what was proposed before it, and for nothing after it', () => {
+  test('delay a sync only if they were proposed before it', () => {
     expect(serving().sync().propose('1:1').sync().propose('1:2').durable('1:2').ack(2, '1:2').take()).toEqual([
       'ask: sync',
       'answer sync',
@@ -395,7 +395,7 @@ describe('transactions', () => {
     ]);
   });
 
-  test('a learner’s sync is answered between the commits that it stood between', () => {
+  test('are committed on both sides of a learner’s SYNC in request order', () => {
     const request = { sessionId: 7n, cxid: 5, type: 9, body: new Uint8Array(0), identities: [] };
     expect(
       serving().propose('1:1').hear(2, { kind: 'request', request }).propose('1:2').durable('1:2').ack(2, '1:2').take(),
@@ -418,8 +418,8 @@ describe('transactions', () => {
   });
 });
 
-describe('a leader that was paused for syncLimit may not be the last one any more', () => {
-  test('a sync is not answered, whatever its learner had said before it left', () => {
+describe('a leader that was paused for syncLimit and may have been replaced', () => {
+  test('does not answer a sync based on old ping replies from a learner that has left', () => {
     const talk = serving().ticks(2);
     talk.take();
     expect(talk.paused(6).sync().pong(2).pong(2).gone(2).sync().ticks(2).take()).toEqual([
@@ -435,7 +435,7 @@ describe('a leader that was paused for syncLimit may not be the last one any mor
     ]);
   });
 
-  test('when nobody else was followed, syncs are answered in their order as soon as a quorum answers anew', () => {
+  test('answers syncs in order as soon as a quorum replies to a new ping', () => {
     const request = { sessionId: 7n, cxid: 5, type: 9, body: new Uint8Array(0), identities: [] };
     const talk = serving().ticks(1);
     talk.take();
@@ -455,7 +455,7 @@ describe('a leader that was paused for syncLimit may not be the last one any mor
     ]);
   });
 
-  test('the quorum of a later proposal is as good an answer, and the sync comes before it', () => {
+  test('accepts the quorum of a later proposal as confirmation, and answers the sync first', () => {
     const talk = serving().ticks(1);
     talk.take();
     expect(talk.paused(6).sync().propose('1:1').durable('1:1').ack(2, '1:1').take()).toEqual([
@@ -473,20 +473,20 @@ describe('a leader that was paused for syncLimit may not be the last one any mor
   });
 });
 
-describe('an epoch ends', () => {
-  test('when fewer than a quorum are heard for syncLimit', () => {
+describe('an epoch', () => {
+  test('ends when no quorum has responded for syncLimit ticks', () => {
     const talk = serving();
     talk.ticks(10).take();
     expect(talk.ticks(2).take()).toEqual(['> 2 is let go', 'END fewer learners than a quorum are in step']);
   });
 
-  test('not while they answer its pings', () => {
+  test('continues while a quorum answers pings', () => {
     const talk = serving();
     for (let i = 0; i < 40; i++) talk.ticks(1).pong(2);
     expect(talk.machine.serving).toBe(true);
   });
 
-  test('although observers answer', () => {
+  test('ends when only observers answer pings', () => {
     const talk = serving().info(4, 0, true).ackEpoch(4, 0, '0:0').done().ack(4, '1:0');
     expect([...talk.machine.synced]).toEqual([1n, 2n]);
     talk.take();
@@ -494,7 +494,7 @@ describe('an epoch ends', () => {
     expect(talk.take().at(-1)).toBe('END fewer learners than a quorum are in step');
   });
 
-  test('when the counter has reached its end: 0xffffffff is given to nobody', () => {
+  test('ends before the zxid counter reaches 0xffffffff', () => {
     expect(serving().propose('1:4294967295').take()).toEqual([
       'ask: 1:4294967295',
       'END the counter of zxids has reached its end: a new epoch is needed',
@@ -502,11 +502,11 @@ describe('an epoch ends', () => {
   });
 });
 
-describe('a leader that a reconfiguration replaces', () => {
+describe('the synced set after a reconfiguration', () => {
   test.each([
     ['itself: a further one is counted', 1n, [1n, 2n]],
     ['another: nobody counts for a further one, which would never be committed', 2n, []],
-  ] as const)('by %s', (_by, designated, counted) => {
+  ] as const)('depends on the designated leader, here %s', (_by, designated, counted) => {
     const talk = new LeaderTalk({ designated });
     talk.info(2).done().ackEpoch(2, 0, '0:0').ack(2, '1:0').done();
     expect([...talk.machine.synced]).toEqual([1n, 2n]);
@@ -515,7 +515,7 @@ describe('a leader that a reconfiguration replaces', () => {
   });
 });
 
-test('what was proposed behind a reconfiguration does not wait for those who lost their votes with it', () => {
+test('a proposal after a reconfiguration does not wait for servers that lost their vote', () => {
   let voters: readonly (readonly bigint[])[] = [[1n, 2n]];
   const talk = new LeaderTalk({ designated: 1n, voters: () => voters });
   talk.info(2).done().ackEpoch(2, 0, '0:0').ack(2, '1:0').done();
@@ -528,10 +528,10 @@ test('what was proposed behind a reconfiguration does not wait for those who los
   expect(talk.machine.lastCommitted).toBe(zxidOf('1:2'));
 });
 
-test('a follower that comes back as an observer is no follower any more, though nobody noticed how it went', () => {
+test('a follower that reconnects as an observer leaves the synced set, even if its disconnect went unnoticed', () => {
   const talk = serving();
   expect([...talk.machine.synced]).toEqual([1n, 2n]);
-  // The new connection is another one than the old.
+  // The observer uses a new link, while the old link is still open.
   talk.hear(22, { kind: 'info', sid: 2n, observer: true, acceptedEpoch: 1, configVersion: 0n });
   expect([...talk.machine.synced]).toEqual([1n]);
 });

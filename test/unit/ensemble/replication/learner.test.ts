@@ -1,9 +1,9 @@
-/** What a learner says and does, as conversations. It is server 2. */
+/** Tests the learner state machine, as server 2, through message transcripts. */
 
 import { describe, expect, test } from 'vitest';
 import { LearnerTalk, say } from './talk.ts';
 
-/** It serves epoch 1 beside a fresh leader. */
+/** Creates a learner that serves epoch 1 under a new leader. */
 function serving(observer = false): LearnerTalk {
   const talk = new LearnerTalk({ observer });
   talk.hear(say.leaderInfo(1)).done().hear(say.diff('0:0'), say.newLeader(1)).done().hear(say.upToDate());
@@ -11,8 +11,8 @@ function serving(observer = false): LearnerTalk {
   return talk;
 }
 
-describe('an epoch begins', () => {
-  test('fresh servers', () => {
+describe('a learner that joins an epoch', () => {
+  test('completes the handshake with an empty history', () => {
     expect(
       new LearnerTalk()
         .hear(say.leaderInfo(1))
@@ -38,7 +38,7 @@ describe('an epoch begins', () => {
     ]);
   });
 
-  test('an epoch below the promised one is refused', () => {
+  test('rejects an epoch below its acceptedEpoch', () => {
     expect(
       new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' }).hear(say.leaderInfo(3)).take(),
     ).toEqual([
@@ -48,13 +48,13 @@ describe('an epoch begins', () => {
     ]);
   });
 
-  test('an epoch that was promised before is not promised twice', () => {
+  test('replies with epoch -1 to an epoch that it has already accepted', () => {
     expect(
       new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' }).hear(say.leaderInfo(4)).take(),
     ).toEqual(['> FOLLOWERINFO accepted 4', '< LEADERINFO epoch 4', '> ACKEPOCH epoch -1 at 3:1']);
   });
 
-  test('a tree is asked for with a zxid that nobody has, but never where the promise counts', () => {
+  test('requests a snapshot with the reserved zxid, but only when its ACKEPOCH does not count as a vote', () => {
     expect(
       new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true })
         .hear(say.leaderInfo(4))
@@ -69,7 +69,7 @@ describe('an epoch begins', () => {
     ).toBe('> ACKEPOCH epoch 3 at 3:1');
   });
 
-  test('DIFF: history is logged and applied, and acknowledged as a whole', () => {
+  test('logs and applies a DIFF, and acknowledges it as a whole', () => {
     const talk = new LearnerTalk({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:1' });
     talk.hear(say.leaderInfo(3)).done().take();
     expect(talk.hear(say.diff('2:2')).history('2:2').hear(say.newLeader(3)).durable('2:2').done().take()).toEqual([
@@ -86,7 +86,7 @@ describe('an epoch begins', () => {
     ]);
   });
 
-  test('TRUNC, then DIFF: what comes waits until the log is cut', () => {
+  test('buffers messages after TRUNC until the log is truncated', () => {
     const talk = new LearnerTalk({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
     talk.hear(say.leaderInfo(3)).done().take();
     expect(
@@ -108,7 +108,7 @@ describe('an epoch begins', () => {
     ]);
   });
 
-  test('SNAP: the tree takes the place of everything', () => {
+  test('replaces its whole state on SNAP', () => {
     const talk = new LearnerTalk({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
     talk.hear(say.leaderInfo(9)).done().take();
     expect(
@@ -134,7 +134,7 @@ describe('an epoch begins', () => {
     ]);
   });
 
-  test('proposals that are under way are acknowledged by themselves, behind the history', () => {
+  test('acknowledges outstanding proposals individually, after NEWLEADER', () => {
     const talk = new LearnerTalk({ acceptedEpoch: 1, currentEpoch: 1, lastZxid: '1:1' });
     talk.hear(say.leaderInfo(2)).done().take();
     expect(
@@ -162,7 +162,7 @@ describe('an epoch begins', () => {
     ]);
   });
 
-  test('what is between NEWLEADER and UPTODATE is logged and acknowledged', () => {
+  test('logs and acknowledges proposals between NEWLEADER and UPTODATE', () => {
     const talk = new LearnerTalk();
     talk.hear(say.leaderInfo(1)).done().hear(say.diff('0:0'), say.newLeader(1)).take();
     expect(talk.hear(say.proposal('1:1')).done().durable('1:1').hear(say.commit('1:1'), say.upToDate()).take()).toEqual(
@@ -182,14 +182,14 @@ describe('an epoch begins', () => {
     );
   });
 
-  test('a leader that says nothing is left after initLimit', () => {
+  test('leaves a silent leader after initLimit', () => {
     expect(new LearnerTalk().ticks(21).take()).toEqual([
       '> FOLLOWERINFO accepted 0',
       'END nothing was heard of the leader for 10 ticks',
     ]);
   });
 
-  test('words out of turn end it', () => {
+  test('leaves on an out-of-order message', () => {
     expect(new LearnerTalk().hear(say.proposal('1:1')).take()).toEqual([
       '> FOLLOWERINFO accepted 0',
       '< PROPOSAL 1:1',
@@ -204,8 +204,8 @@ describe('an epoch begins', () => {
   });
 });
 
-describe('transactions', () => {
-  test('are acknowledged when the disk has them, and applied when they are committed', () => {
+describe('a learner that receives transactions', () => {
+  test('acknowledges them when logged, and applies them when committed', () => {
     expect(
       serving()
         .hear(say.proposal('1:1'), say.proposal('1:2'))
@@ -227,7 +227,7 @@ describe('transactions', () => {
     ]);
   });
 
-  test('committed by the others before the disk here has it: it is applied when the disk has it', () => {
+  test('delays applying a commit until its own disk has logged the transaction', () => {
     expect(serving().hear(say.proposal('1:1'), say.commit('1:1'), say.sync()).durable('1:1').take()).toEqual([
       '< PROPOSAL 1:1',
       'disk: log 1:1',
@@ -240,7 +240,7 @@ describe('transactions', () => {
     ]);
   });
 
-  test('an observer is told what is committed, and acknowledges nothing', () => {
+  test('applies INFORM without acknowledging it if it is an observer', () => {
     expect(serving(true).hear(say.inform('1:1')).durable('1:1').take()).toEqual([
       '< INFORM 1:1',
       'disk: log 1:1',
@@ -249,7 +249,7 @@ describe('transactions', () => {
     ]);
   });
 
-  test('a hole in what is proposed or committed ends it', () => {
+  test('leaves on a gap in the proposals or commits', () => {
     expect(serving().hear(say.proposal('1:2')).take()).toEqual([
       '< PROPOSAL 1:2',
       'END the leader proposes 1:2 after 0:0: something is missing between them',
@@ -259,11 +259,11 @@ describe('transactions', () => {
     ]);
   });
 
-  test('a ping is answered with the sessions that were heard of', () => {
+  test('answers a ping with the sessions that were touched', () => {
     expect(serving().hear(say.ping('1:0')).take()).toEqual(['< PING 1:0', '> PING 1:0 sessions 7']);
   });
 
-  test('a ping is not answered before NEWLEADER: the leader would take the answer for that', () => {
+  test('does not answer a ping before it acknowledges NEWLEADER, because the leader expects that ACK next', () => {
     const talk = new LearnerTalk();
     talk.hear(say.leaderInfo(1)).done().take();
     expect(talk.hear(say.diff('0:0'), say.ping('1:0'), say.newLeader(1), say.ping('1:0')).done().take()).toEqual([
@@ -277,7 +277,7 @@ describe('transactions', () => {
     ]);
   });
 
-  test('what the leader’s tree has already is passed over when it is proposed and committed', () => {
+  test('ignores proposals and commits that the leader’s snapshot already contains', () => {
     const talk = new LearnerTalk();
     talk.hear(say.leaderInfo(1)).done().hear(say.snap('1:5')).done().take();
     expect(
@@ -287,11 +287,11 @@ describe('transactions', () => {
     ).toEqual(['< PROPOSAL 1:4', '< PROPOSAL 1:5', '< COMMIT 1:4', '< COMMIT 1:5', '< PROPOSAL 1:6', 'disk: log 1:6']);
   });
 
-  test('a leader that falls silent is left after syncLimit', () => {
+  test('leaves a silent leader after syncLimit', () => {
     expect(serving().ticks(11).take()).toEqual(['END nothing was heard of the leader for 5 ticks']);
   });
 
-  test('it leaves when its own disk has stopped, though the leader speaks, and not when that only is slow', () => {
+  test('leaves when its own disk stalls, but not when the disk is only slow', () => {
     const talk = serving().hear(say.proposal('1:1'), say.commit('1:1'), say.proposal('1:2'));
     for (let i = 0; i < 11; i++) talk.hear(say.ping('1:2')).ticks(1);
     expect(talk.machine.serving).toBe(true);

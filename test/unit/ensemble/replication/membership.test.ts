@@ -1,4 +1,4 @@
-/** Memberships: read, printed as Apache prints them, and which sets of servers decide. */
+/** Tests how memberships are parsed and formatted like Apache's, and which sets of servers form a quorum. */
 
 import { describe, expect, test } from 'vitest';
 import { ConfigError } from '../../../../src/server/config/config-error.ts';
@@ -34,12 +34,12 @@ describe('a server line', () => {
     ['h:1:2;2181;2281', 'h:1:2:participant;0.0.0.0:2181;0.0.0.0:2281'],
     ['h:1:2:observer;;[::1]:2281', 'h:1:2:observer;;[::1]:2281'],
     ['h:1:2;c:2181;', 'h:1:2:participant;c:2181'],
-  ])('%s is printed %s', (text, printed) => {
+  ])('%s is formatted as %s', (text, printed) => {
     expect(formatServerSpec(parseServerSpec(1n, text))).toBe(printed);
     expect(formatServerSpec(parseServerSpec(1n, printed))).toBe(printed);
   });
 
-  test('with several addresses needs multiAddress, and prints them by host', () => {
+  test('with multiple addresses requires multiAddress, and is formatted in host order', () => {
     expect(formatServerSpec(parseServerSpec(1n, 'z:1:2|a:3:4', { multiAddress: true }))).toBe(
       'a:3:4|z:1:2:participant',
     );
@@ -63,11 +63,11 @@ describe('a server line', () => {
     '[::1:1:2',
     '',
     'h:1:2;x',
-  ])('%j is refused', (text) => expect(() => parseServerSpec(7n, text)).toThrow(/^server\.7=/));
+  ])('%j is rejected', (text) => expect(() => parseServerSpec(7n, text)).toThrow(/^server\.7=/));
 });
 
 describe('a membership', () => {
-  test('is printed as it was read', () => {
+  test('round-trips through parsing and formatting', () => {
     const membership = parseMembershipText(three);
     expect(formatMembership(membership)).toBe(three);
     expect(membership.version).toBe(0x1fn);
@@ -77,12 +77,12 @@ describe('a membership', () => {
   test('lists large ids in the order of a Java HashMap', () => {
     const text = [100, 5, 17, 1].map((sid) => `server.${sid}=h${sid}:1:2`).join('\n');
     const order = [...parseMembershipText(text).members.keys()];
-    // 100 falls into bin 4 of 16, 17 and 1 into bin 1.
+    // 100 falls into bin 4 of 16, and both 17 and 1 fall into bin 1.
     expect(order.slice(2)).toEqual([100n, 5n]);
     expect(new Set(order.slice(0, 2))).toEqual(new Set([1n, 17n]));
   });
 
-  test('with groups and weights is printed with all of them', () => {
+  test('is formatted with all its groups and weights', () => {
     const text = ['server.1=a:1:2', 'server.2=b:1:2', 'server.3=c:1:2', 'group.1=1:2', 'group.2=3', 'weight.1=5'].join(
       '\n',
     );
@@ -101,7 +101,7 @@ describe('a membership', () => {
     );
   });
 
-  test('takes only its own keys out of a zoo.cfg, but a text must hold nothing else', () => {
+  test('ignores other keys in zoo.cfg, but rejects them in a membership text', () => {
     const entries = new Map([
       ['dataDir', '/x'],
       ['server.1', 'a:1:2'],
@@ -119,11 +119,11 @@ describe('a membership', () => {
     ['server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1', 'in no group'],
     ['server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\ngroup.2=2', 'several groups'],
     ['server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2:9', 'no weight'],
-  ])('%j is refused: %s', (text, why) => {
+  ])('%j is rejected with "%s"', (text, why) => {
     expect(() => parseMembershipText(text)).toThrow(why);
   });
 
-  test('is the same as another of its version, or of its members', () => {
+  test('equals another with the same version or the same members', () => {
     const membership = parseMembershipText(three);
     expect(sameMembership(membership, withVersion(membership, 5n))).toBe(true);
     expect(sameMembership(membership, parseMembershipText(three.replace('1f', '20').replace('b:1:2', 'd:1:2')))).toBe(
@@ -134,7 +134,7 @@ describe('a membership', () => {
 });
 
 describe('a quorum', () => {
-  test('is more than half of the voters; others do not count', () => {
+  test('is a majority of the voters, ignoring other servers', () => {
     const verifier = majority(set(1, 2, 3, 4));
     expect(verifier.hasQuorum(set(1, 2))).toBe(false);
     expect(verifier.hasQuorum(set(1, 2, 9, 10))).toBe(false);
@@ -143,7 +143,7 @@ describe('a quorum', () => {
     expect(majority(set(1)).hasQuorum(set())).toBe(false);
   });
 
-  test('of groups: the majority of groups, the majority of weights in each', () => {
+  test('with groups needs a weight majority in a majority of the groups', () => {
     const groups = new Map([
       [1n, [1n, 2n, 3n]],
       [2n, [4n, 5n, 6n]],
@@ -157,7 +157,7 @@ describe('a quorum', () => {
     expect(verifier.weightOf(99n)).toBe(0n);
   });
 
-  test('of groups: one without weight does not count', () => {
+  test('with groups ignores a group without weight', () => {
     const groups = new Map([
       [1n, [1n]],
       [2n, [2n]],
@@ -173,7 +173,7 @@ describe('a quorum', () => {
     expect(verifier.hasQuorum(set(2))).toBe(false);
   });
 
-  test('any two quorums have a server in common, whatever groups and weights', () => {
+  test('always intersects every other quorum, for any groups and weights', () => {
     for (let seed = 1; seed <= 200; seed++) {
       const random = seededRandom(seed);
       const sids = Array.from({ length: 3 + below(random, 5) }, (_, i) => BigInt(i + 1));
@@ -193,7 +193,7 @@ describe('a quorum', () => {
     }
   });
 
-  test('of a reconfiguration needs both', () => {
+  test('is needed in both configurations during a reconfiguration', () => {
     const tracker = new VoteTracker([majority(set(1, 2, 3)), majority(set(3, 4, 5))]);
     expect(tracker.add(9n)).toBe(false);
     for (const sid of [1n, 2n]) expect(tracker.add(sid)).toBe(true);

@@ -1,4 +1,4 @@
-/** What a follower says to observers in the leader's place, as conversations. Zxids are epoch:counter. */
+/** Tests a follower that acts as observer master, through message transcripts. Zxids are written as epoch:counter. */
 
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../../src/core/base/random.ts';
@@ -16,7 +16,7 @@ import { formatEvent, formatLeaderMessage, formatTask, zxidOf } from './talk-wor
 
 const LIMITS = { tickMs: 100, initLimit: 10, syncLimit: 5 };
 
-/** A follower in epoch 2 that has applied these; links have the numbers of the observers. */
+/** Drives a follower in epoch 2 that has applied the given transactions. Each link id is the observer's server id. */
 class Talk {
   readonly machine: ObserverMaster;
   readonly #log: CommittedLog;
@@ -91,8 +91,8 @@ const serving = (applied = txns('1:1', '1:2')): Talk => {
   return talk;
 };
 
-describe('an observer comes to a follower', () => {
-  test('it is brought up to date at once, with nobody to wait for, and told of everything from then on', () => {
+describe('an observer master that accepts an observer', () => {
+  test('syncs it without waiting for a quorum, and then informs it of every commit', () => {
     expect(
       new Talk(txns('1:1', '1:2', '1:3'))
         .info(7)
@@ -116,7 +116,7 @@ describe('an observer comes to a follower', () => {
     ]);
   });
 
-  test('that is ahead of this follower is cut back, and gets it again', () => {
+  test('truncates it if it is ahead, and sends the transaction again later', () => {
     expect(new Talk(txns('2:1', '2:2')).info(7).promise(7, '2:3').ack(7, '2:0').apply('2:3').take().slice(1)).toEqual([
       '> 7 TRUNC 2:2',
       '> 7 NEWLEADER epoch 2',
@@ -125,15 +125,15 @@ describe('an observer comes to a follower', () => {
     ]);
   });
 
-  test('the log on disk is asked, and the whole tree is sent where it does not reach back', () => {
+  test('reads the log on disk, and sends a snapshot if the log does not reach back far enough', () => {
     const talk = new Talk(txns('2:5', '2:6')).info(7).promise(7, '2:1');
     expect(talk.take()).toEqual(['> 7 LEADERINFO epoch 2', 'disk: read the log from 2:1 for 7']);
-    // What is committed meanwhile is part of the tree that is sent.
+    // A transaction that commits during the read is included in the snapshot.
     talk.apply('2:7').step({ kind: 'done', task: { kind: 'readLog', link: 7, from: zxidOf('2:1') }, txns: [] });
     expect(talk.take()).toEqual(['> 7 SNAP 2:7', '> 7 NEWLEADER epoch 2']);
   });
 
-  test('a voter, one with a later configuration, and one that speaks out of turn are sent away', () => {
+  test('disconnects voters, observers with a later configuration, and senders of out-of-order messages', () => {
     expect(new Talk([]).info(2, { observer: false }).info(7, { configVersion: 6n }).ack(8, '2:0').take()).toEqual([
       'close 2',
       'close 7',
@@ -146,8 +146,8 @@ describe('an observer comes to a follower', () => {
   });
 });
 
-describe('an observer that serves', () => {
-  test('its clients’ requests, syncs and sessions go on to the leader, and the answers back', () => {
+describe('an observer master with a synced observer', () => {
+  test('forwards requests, syncs and session checks to the leader, and relays the replies', () => {
     const request = { sessionId: 3n, cxid: 1, type: 9, body: new Uint8Array(0), identities: [] };
     const talk = serving();
     talk.hear(7, { kind: 'request', request }).step({ kind: 'synced', link: 7 });
@@ -164,11 +164,11 @@ describe('an observer that serves', () => {
     ]);
   });
 
-  test('a reconfiguration tells it who leads', () => {
+  test('sends INFORMANDACTIVATE for a reconfiguration', () => {
     expect(serving().apply('2:1', 3n).take()).toEqual(['> 7 INFORMANDACTIVATE 2:1']);
   });
 
-  test('is pinged, and sent away when it is silent; nothing is said to one that is gone', () => {
+  test('pings it, disconnects it when silent, and sends nothing after a disconnect', () => {
     expect(serving().apply('2:1').ticks(1).take()).toEqual(['> 7 INFORM 2:1', '> 7 PING 2:1']);
     expect(serving().ticks(11).take().at(-1)).toBe('close 7');
     expect(
@@ -178,7 +178,7 @@ describe('an observer that serves', () => {
   });
 });
 
-describe('whom an observer goes to', () => {
+describe('ObserverMasterSelector', () => {
   const membership = parseMembership(
     new Map([
       ['server.1', 'a:1:2'],
@@ -189,7 +189,7 @@ describe('whom an observer goes to', () => {
     { standaloneEnabled: true, multiAddress: false },
   );
 
-  test('every voter but the leader, one after the other, at the one port', () => {
+  test('cycles through all voters except the leader, on the observer master port', () => {
     const masters = new ObserverMasters(9, seededRandom(1));
     const asked = Array.from({ length: 4 }, () => masters.next(membership, 3n));
     expect(new Set(asked.slice(0, 2).map((place) => `${place?.sid} ${place?.at.host}:${place?.at.port}`))).toEqual(
@@ -199,7 +199,7 @@ describe('whom an observer goes to', () => {
   });
 });
 
-test('an observer that still takes in the tree that it is being sent is not silent, however long that is', () => {
+test('an observer does not time out while its snapshot transfer makes progress', () => {
   const talk = new Talk(txns('2:5'));
   talk.info(4).promise(4, '0:0');
   for (let i = 0; i < 40; i++) {
@@ -211,7 +211,7 @@ test('an observer that still takes in the tree that it is being sent is not sile
   expect(talk.step({ kind: 'tick', nowMs: talk.nowMs }).take()).toEqual(['close 4']);
 });
 
-test('no more observers at one time than is said are sent trees; the next may come when one has taken its own in', () => {
+test('concurrent snapshot syncs are limited, and a slot is freed when an observer finishes', () => {
   const talk = new Talk(txns('2:5'));
   const came = (link: number): string[] => {
     talk.info(link).promise(link, '1:3');

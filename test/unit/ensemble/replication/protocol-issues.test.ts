@@ -1,12 +1,15 @@
 /**
- * What Apache found unclear in the description of the protocol when it was checked by machine
- * (zookeeper-specifications/protocol-spec/issues.md): one conversation for each.
+ * Has one transcript for each ambiguity that Apache found by model checking the protocol
+ * (zookeeper-specifications/protocol-spec/issues.md).
  */
 
 import { describe, expect, test } from 'vitest';
 import { LeaderTalk, LearnerTalk, say } from './talk.ts';
 
-/** Epoch 1 is served with server 2, and 1:1 is committed; server 3 has promised, and has NEWLEADER on its way. */
+/**
+ * Creates a leader that serves epoch 1 with server 2 and has committed 1:1. Server 3 has not yet acknowledged
+ * NEWLEADER.
+ */
 function withLateJoiner(): LeaderTalk {
   const talk = new LeaderTalk();
   talk.info(2).done().ackEpoch(2, 0, '0:0').ack(2, '1:0').done();
@@ -15,8 +18,8 @@ function withLateJoiner(): LeaderTalk {
   return talk;
 }
 
-describe('issue 1: who is told of a proposal', () => {
-  test('also a learner that has not acknowledged NEWLEADER yet, and it is told of the commit too', () => {
+describe('issue 1: a new proposal', () => {
+  test('is sent and committed to a learner that has not yet acknowledged NEWLEADER', () => {
     expect(withLateJoiner().propose('1:2').ack(3, '1:0').durable('1:2').ack(2, '1:2').take()).toEqual([
       'ask: 1:2',
       'disk: log 1:2',
@@ -32,7 +35,7 @@ describe('issue 1: who is told of a proposal', () => {
     ]);
   });
 
-  test('the learner logs it before it serves, and commits it', () => {
+  test('is logged by the learner before it serves, and applied on commit', () => {
     const talk = new LearnerTalk();
     talk.hear(say.leaderInfo(1)).done().hear(say.diff('1:1')).history('1:1').hear(say.newLeader(1)).take();
     expect(talk.hear(say.proposal('1:2')).durable('1:2').done().hear(say.upToDate(), say.commit('1:2')).take()).toEqual(
@@ -55,8 +58,8 @@ describe('issue 1: who is told of a proposal', () => {
   });
 });
 
-describe('issue 2: a proposal that is in the history that a learner was sent', () => {
-  test('is sent once: what is proposed is sent to all who are in step in the same turn', () => {
+describe('issue 2: a proposal that a learner received during its sync', () => {
+  test('is not sent again by the broadcast', () => {
     const talk = new LeaderTalk();
     talk.info(2).done().ackEpoch(2, 0, '0:0').ack(2, '1:0').done();
     talk.propose('1:1').info(3).take();
@@ -71,8 +74,8 @@ describe('issue 2: a proposal that is in the history that a learner was sent', (
   });
 });
 
-describe('issue 3: what is committed while a learner has not acknowledged NEWLEADER', () => {
-  test('is committed there as well, before UPTODATE, so that the next commit finds nothing left over', () => {
+describe('issue 3: a transaction committed before a learner acknowledges NEWLEADER', () => {
+  test('is committed to that learner before UPTODATE, so that later commits stay in order', () => {
     const talk = withLateJoiner().propose('1:2').durable('1:2').ack(2, '1:2').ack(3, '1:0').ack(3, '1:2');
     expect(
       talk

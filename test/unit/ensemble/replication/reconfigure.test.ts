@@ -1,11 +1,11 @@
-/** The membership that a reconfig request asks for. */
+/** Tests the membership that results from a reconfig request. */
 
 import { describe, expect, test } from 'vitest';
 import { ConfigError } from '../../../../src/server/config/config-error.ts';
 import { formatMembership, parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
 import { nextMembership } from '../../../../src/server/replication/quorum/reconfigure.ts';
 
-/** The lines of what comes of servers when one joins. */
+/** Returns the membership lines after the given servers have joined. */
 function joined(before: readonly string[], joiningServers: string): string[] {
   const next = nextMembership(
     parseMembershipText(before.join('\n')),
@@ -16,8 +16,8 @@ function joined(before: readonly string[], joiningServers: string): string[] {
   return formatMembership(next).split('\n');
 }
 
-describe('a server that joins', () => {
-  test('may have the client port of the others, each on all addresses of its own machine', () => {
+describe('a joining server', () => {
+  test('may use the same client port as the others on the wildcard address', () => {
     expect(joined(['server.1=a:2888:3888;2181', 'server.2=b:2888:3888;2181'], 'server.3=c:2888:3888;2181')).toContain(
       'server.3=c:2888:3888:participant;0.0.0.0:2181',
     );
@@ -32,25 +32,25 @@ describe('a server that joins', () => {
     '[::1]',
     '[0:0:0:0:0:0:0:0]',
     '[0:0:0:0:0:0:0:1]',
-  ])('may listen where another does when the address is its machine’s own: %s', (host) => {
+  ])('may share a client address that is local to each machine: %s', (host) => {
     expect(joined([`server.1=a:1:2;${host}:10`, 'server.2=b:1:2;11'], `server.3=c:1:2;${host}:10`)).toHaveLength(4);
   });
 
   test.each(['a:1:3;12', 'c:4:2;b:5', 'c:4:5;a:2', 'a:2:3;12', 'c:4:6;;b:5', 'c:4:6;7;b:6'])(
-    'may not have an address of another: %s',
+    'is rejected if it uses another server\'s address: %s',
     (spec) => {
       expect(() => joined(['server.1=a:1:2;10', 'server.2=b:4:5;b:5;b:6'], `server.3=${spec}`)).toThrow(ConfigError);
     },
   );
 
-  test('needs a port for clients, for which the one for TLS is enough', () => {
+  test('needs a plaintext or secure client port', () => {
     expect(joined(['server.1=a:1:2;10', 'server.2=b:1:2;10'], 'server.3=c:1:2;;11')).toContain(
       'server.3=c:1:2:participant;;0.0.0.0:11',
     );
     expect(() => joined(['server.1=a:1:2;10', 'server.2=b:1:2;10'], 'server.3=c:1:2')).toThrow('three ports');
   });
 
-  test('may keep its own', () => {
+  test('may keep its own existing addresses', () => {
     expect(joined(['server.1=a:1:2;a:10', 'server.2=b:1:2;b:10'], 'server.2=b:1:2;b:11')).toContain(
       'server.2=b:1:2:participant;b:11',
     );

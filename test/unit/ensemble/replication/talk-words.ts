@@ -1,10 +1,10 @@
-/** The words of the transcripts, by Apache's names. */
+/** Formats replication messages and events for transcripts, using Apache's packet names. */
 
 import type { LeaderEvent, LearnerEvent, Task } from '../../../../src/server/replication/effects.ts';
 import type { LeaderMessage, LearnerMessage } from '../../../../src/server/replication/messages.ts';
 import { counterOf, epochOf, makeZxid } from '../../../../src/core/model/zxid.ts';
 
-/** @param place such as `1:3` */
+/** @param text A zxid written as epoch:counter, such as `1:3`. */
 export function zxidOf(place: string): bigint {
   const [epoch = 0, counter = 0] = place.split(':').map(Number);
   return makeZxid(epoch, counter);

@@ -1,6 +1,6 @@
 /**
- * Conversations of the machines of a leader and of a learner, as lines that can be read: what it hears, what it has the
- * disk do, what it says, what it applies. Zxids are epoch:counter. `<` is heard, `>` is said.
+ * Drives the leader and learner state machines, and records their messages, disk tasks and applied transactions as text
+ * lines. Zxids are written as epoch:counter. `<` marks a received message and `>` a sent one.
  */
 
 import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
@@ -29,13 +29,16 @@ import {
 const TICK_MS = 100;
 const LIMITS = { tickMs: TICK_MS, initLimit: 10, syncLimit: 5 };
 
-/** A transaction that changes nothing. @param place such as `1:3` */
+/**
+ * Creates a transaction that changes nothing.
+ *
+ * @param zxidText The zxid as epoch:counter, such as `1:3`.
+ */
 export function txn(place: string): Transaction {
   const header = { sessionId: 7n, cxid: 1, zxid: zxidOf(place), timeMs: 0n, type: -1 };
   return { header, body: { type: -1, err: -101 }, digest: null };
 }
 
-/** Transactions in order. */
 export const txns = (...places: string[]): Transaction[] => places.map(txn);
 
 class Transcript {
@@ -43,7 +46,7 @@ class Transcript {
   protected readonly tasks: Task[] = [];
   nowMs = 0;
 
-  /** What was noted since the last time. */
+  /** Returns the lines recorded since the last call. */
   take(): string[] {
     return this.#lines.splice(0);
   }
@@ -54,21 +57,21 @@ class Transcript {
 }
 
 export interface LeaderHas {
-  /** Its log, and what it has in memory of it. */
+  /** The transactions in the leader's in-memory committed log. */
   readonly committed?: readonly Transaction[];
   readonly lastZxid?: string;
   readonly acceptedEpoch?: number;
   readonly currentEpoch?: number;
   readonly configVersion?: bigint;
-  /** Who is to lead when a reconfiguration is in force; absent: there are none. */
+  /** The designated leader after a reconfiguration. If it is absent, reconfiguration is disabled. */
   readonly designated?: bigint;
-  /** Who votes, while reconfigurations change it; one set for each configuration that counts. */
+  /** Returns the voters of each configuration whose quorum is currently required. */
   readonly voters?: () => readonly (readonly bigint[])[];
-  /** So many learners of each kind are brought up to date before observers are turned away. */
+  /** The number of concurrent syncs of each type at which observers are turned away. */
   readonly syncsMax?: { readonly snap: number; readonly diff: number };
 }
 
-/** Server 1 of three voters, 1 to 3; server 4 observes. A link has the number of its server. */
+/** Drives server 1 as the leader of voters 1 to 3, with server 4 as an observer. Each link id is the server id. */
 export class LeaderTalk extends Transcript {
   readonly machine: Leader;
 
@@ -117,7 +120,7 @@ export class LeaderTalk extends Transcript {
     return this;
   }
 
-  /** Learners come, and promise the epoch as soon as they are offered it. */
+  /** Receives FOLLOWERINFO or OBSERVERINFO from a learner. */
   info(sid: number, acceptedEpoch = 0, observer = false): this {
     return this.hear(sid, { kind: 'info', sid: BigInt(sid), observer, acceptedEpoch, configVersion: 0n });
   }
@@ -130,7 +133,11 @@ export class LeaderTalk extends Transcript {
     return this.hear(sid, { kind: 'ack', zxid: zxidOf(zxid) });
   }
 
-  /** The disk has done what it was asked for last. @param found what it has read */
+  /**
+   * Completes the oldest pending disk task.
+   *
+   * @param readTxns The result of a log read.
+   */
   done(found: readonly Transaction[] = []): this {
     const task = this.tasks.shift();
     if (task === undefined) throw new Error('the disk has nothing to do');
@@ -158,7 +165,7 @@ export class LeaderTalk extends Transcript {
     return this;
   }
 
-  /** What was committed as a reconfiguration is in force. */
+  /** Reports that the committed reconfiguration is now active. */
   activated(): this {
     this.#step({ kind: 'activated' });
     return this;
@@ -182,7 +189,7 @@ export class LeaderTalk extends Transcript {
     return this;
   }
 
-  /** So many half ticks pass. */
+  /** Advances the time by `count` half ticks. */
   ticks(count: number): this {
     for (let i = 0; i < count; i++) {
       this.nowMs += TICK_MS / 2;
@@ -195,7 +202,7 @@ export class LeaderTalk extends Transcript {
     return this.hear(sid, { kind: 'ping', zxid: 0n, sessions: [] });
   }
 
-  /** It does nothing for so many ticks, and then finds what has come meanwhile before it finds that time has passed. */
+  /** Simulates a process pause of `ticks` ticks. The leader then receives pending messages before its next tick. */
   paused(ticks: number): this {
     this.note(`${ticks} ticks pass unnoticed`);
     this.nowMs += ticks * TICK_MS;
@@ -220,7 +227,7 @@ export class LeaderTalk extends Transcript {
   }
 }
 
-/** Server 2, following or observing. */
+/** Drives server 2 as a follower or an observer. */
 export class LearnerTalk extends Transcript {
   readonly machine: Learner;
 
@@ -258,7 +265,7 @@ export class LearnerTalk extends Transcript {
     return this;
   }
 
-  /** Heard, each with its commit. */
+  /** Receives a PROPOSAL and a COMMIT for each zxid. */
   history(...places: readonly string[]): this {
     for (const place of places)
       this.hear({ kind: 'proposal', txn: txn(place) }, { kind: 'commit', zxid: zxidOf(place) });
@@ -304,7 +311,7 @@ export class LearnerTalk extends Transcript {
   }
 }
 
-/** What a learner hears at the beginning of an epoch. */
+/** Builders for the messages that a leader sends to a learner. */
 export const say = {
   leaderInfo: (epoch: number): LeaderMessage => ({ kind: 'leaderInfo', epoch }),
   diff: (place: string): LeaderMessage => ({ kind: 'diff', zxid: zxidOf(place) }),
@@ -319,5 +326,5 @@ export const say = {
   ping: (place: string): LeaderMessage => ({ kind: 'ping', zxid: zxidOf(place) }),
 };
 
-/** The beginning of an epoch, as its acknowledgement names it. */
+/** Formats the first zxid of an epoch, which the ACK of NEWLEADER carries. */
 export const beginning = (epoch: number): string => formatZxid(makeZxid(epoch, 0));

@@ -11,7 +11,7 @@ function world(): { readonly lines: string[]; readonly unreached: UnreachedMembe
   return { lines, unreached: new UnreachedMembers(logger) };
 }
 
-test('a member that cannot be called for ten seconds is named with the reason, once a minute', () => {
+test('a member that is unreachable for ten seconds is logged with the reason, once a minute', () => {
   const { lines, unreached } = world();
   for (let ms = 0; ms <= 9_900; ms += 100) unreached.failed(2n, 'zk2:3888: the name is not known', ms);
   expect(lines).toEqual([]);
@@ -22,7 +22,7 @@ test('a member that cannot be called for ten seconds is named with the reason, o
   expect(lines[1]).toBe('warn: a member cannot be called for elections 2 zk2:3888: connection refused 72');
 });
 
-test('one that is reached meanwhile, or was not called for long, is not', () => {
+test('a member is not logged if it was reached in between or was not contacted for a long time', () => {
   const { lines, unreached } = world();
   unreached.failed(2n, 'x', 0);
   unreached.reached(2n);

@@ -1,4 +1,7 @@
-/** The embedded server against Apache's advisories of 2026. server.test.ts covers deleteContainer (CVE-2026-79993). */
+/**
+ * Tests the embedded server against Apache's security advisories of 2026. The standalone server tests cover
+ * deleteContainer (CVE-2026-79993).
+ */
 
 import { describe, expect, test, vi } from 'vitest';
 import { seededRandom } from '../../../../src/core/base/random.ts';

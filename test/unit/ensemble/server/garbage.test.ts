@@ -1,4 +1,4 @@
-/** Whatever bytes come, the server lives, answers the others, and its log can be read again. */
+/** Tests that the server survives arbitrary input, keeps serving other clients, and can recover from its log. */
 
 import { describe, expect, test } from 'vitest';
 import { below, seededRandom } from '../../../../src/core/base/random.ts';
@@ -7,15 +7,15 @@ import { jute } from '../../../support/raw-client.ts';
 import { memoryDisk } from '../log/memory-disk.ts';
 import { Harness, settle } from './harness.ts';
 
-/** These do not end the connection. */
+/** The operation codes that do not close the connection. */
 const HARMLESS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 14, 15, 16, 17, 18, 19, 21, 22, 101, 102, 103, 104, 105, 106, 107];
 const OPS = [
   -11, -10, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 100, 101, 102, 103, 104, 105,
   106, 107,
 ];
 
-describe.each([1, 2, 3])('seed %i', (seed) => {
-  test('garbage', async () => {
+describe.each([1, 2, 3])('the server with random input (seed %i)', (seed) => {
+  test('keeps serving other clients and recovers the same tree after a restart', async () => {
     const random = seededRandom(seed);
     const pick = <T>(items: readonly T[]): T => items[below(random, items.length)] as T;
     const bytes = (most: number): Buffer =>

@@ -1,4 +1,4 @@
-/** A whole server without a network, a disk or a clock of its own: sockets, files and time are the test's. */
+/** Runs a complete standalone server on fake sockets, an in-memory disk and a manual clock. */
 
 import type { Clock } from '../../../../src/core/base/clock.ts';
 import { seededRandom } from '../../../../src/core/base/random.ts';
@@ -18,7 +18,7 @@ import {
 } from '../../../support/raw-client.ts';
 import { memoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
 
-/** Time that goes on only when it is told to. */
+/** A clock that only the test advances. */
 export class TestClock implements Clock {
   #nowMs = 0;
   #timers: { readonly atMs: number; readonly fn: () => void }[] = [];
@@ -39,7 +39,7 @@ export class TestClock implements Clock {
     };
   }
 
-  /** Fires every timer on the way, in order, and lets what it started come to rest. */
+  /** Advances the time, firing the due timers in order and waiting for the work that each one starts. */
   async advance(ms: number): Promise<void> {
     const untilMs = this.#nowMs + ms;
     for (;;) {
@@ -55,7 +55,7 @@ export class TestClock implements Clock {
   }
 }
 
-/** Lets everything that waits for nothing outside come to rest. */
+/** Runs the event loop until the work that needs no external input has finished. */
 export async function settle(): Promise<void> {
   for (let i = 0; i < 40; i++) await new Promise((resolve) => setImmediate(resolve));
 }
@@ -63,7 +63,7 @@ export async function settle(): Promise<void> {
 export class TestClient implements ClientSocket {
   readonly remoteAddress: string;
   readonly remotePort = 5555;
-  /** Set by tests that play a client which does not read. */
+  /** Tests set this to simulate a client that does not read. */
   bufferedBytes = 0;
   paused = false;
   closed = false;
@@ -97,12 +97,12 @@ export class TestClient implements ClientSocket {
     setImmediate(() => this.handler?.onClose());
   }
 
-  /** What came that is no frame: the answer to a word. */
+  /** Returns the received bytes as text, such as the reply to a four-letter command. */
   text(): string {
     return this.#received.toString('utf8');
   }
 
-  /** Takes the frames that have come. */
+  /** Removes and returns the complete frames received so far. */
   frames(): Buffer[] {
     const out: Buffer[] = [];
     while (this.#received.length >= 4 && this.#received.length >= 4 + this.#received.readInt32BE(0)) {
@@ -125,12 +125,12 @@ export class TestClient implements ClientSocket {
     this.send(Buffer.concat([jute.int(payload.length), payload]));
   }
 
-  /** Sends a request without waiting. */
+  /** Sends a request without waiting for the reply. */
   ask(type: number, body: Uint8Array = Buffer.alloc(0), xid = ++this.#xid): void {
     this.sendFrame(Buffer.concat([jute.int(xid), jute.int(type), body]));
   }
 
-  /** Sends a request; gives the last frame that came of it. */
+  /** Sends a request and returns the last reply that arrives. */
   async do(type: number, body?: Uint8Array, xid?: number): Promise<RawReply> {
     this.ask(type, body, xid);
     await settle();
@@ -141,7 +141,7 @@ export class TestClient implements ClientSocket {
 }
 
 export interface HarnessOptions {
-  /** zoo.cfg keys over a tickTime of 1000. */
+  /** Overrides for zoo.cfg. The default tickTime is 1000. */
   readonly config?: Readonly<Record<string, string>>;
   readonly disk?: MemoryDisk;
   readonly logger?: Logger;
@@ -152,7 +152,7 @@ export class Harness {
   readonly disk: MemoryDisk;
   readonly server: StandaloneServer;
   readonly failures: unknown[];
-  /** What answers on the ports for administration, in the order in which they were opened. */
+  /** The handlers of the admin HTTP ports, in the order in which the ports were opened. */
   readonly http: readonly HttpHandler[];
   readonly #accept: (socket: ClientSocket) => SocketHandler | null;
 
@@ -218,14 +218,14 @@ export class Harness {
     return new Harness({ clock, disk, server, failures, http }, accept);
   }
 
-  /** A connection; undefined when the server refuses it. */
+  /** Opens a connection. Returns undefined if the server refuses it. */
   open(remoteAddress = '127.0.0.1'): TestClient | undefined {
     const client = new TestClient(remoteAddress);
     client.handler = this.#accept(client);
     return client.handler === null ? undefined : client;
   }
 
-  /** A connection with a session. */
+  /** Opens a connection and establishes a session. */
   async join(
     options: RawConnectOptions = {},
   ): Promise<TestClient & { sessionId: bigint; password: Buffer; timeoutMs: number }> {

@@ -1,6 +1,6 @@
 /**
- * Captured requests, spoiled, against the whole server: only the connection that sent them may suffer. Nothing is left
- * behind: no connection, no session, no memory that grows with what was sent.
+ * Sends mutated copies of captured requests to a complete server. Only the sending connection may be affected, and no
+ * connection, session or memory may leak.
  */
 
 import { expect, test } from 'vitest';
@@ -17,7 +17,7 @@ const PER_CONNECTION = 60;
 const BYTES_KEPT_MAX = 60 * 1024 * 1024;
 
 test.each([1, 2])(
-  'spoiled requests, seed %i',
+  'the server survives mutated requests without leaks (seed %i)',
   async (seed) => {
     const random = seededRandom(seed);
     const requests = loadVectors()
@@ -37,7 +37,7 @@ test.each([1, 2])(
         for (let i = 0; i < PER_CONNECTION && !client.closed; i++, sent++) {
           const request = requests[below(random, requests.length)] as Uint8Array;
           const bytes = framed(random, below(random, 4) === 0 ? request : mutate(random, request, requests));
-          // In one piece or two.
+          // The frame is split into two chunks at a random position.
           const cut = below(random, bytes.length);
           client.send(bytes.subarray(0, cut));
           client.send(bytes.subarray(cut));
@@ -56,7 +56,7 @@ test.each([1, 2])(
     globalThis.gc?.();
     expect(process.memoryUsage().heapUsed - before).toBeLessThan(BYTES_KEPT_MAX);
     expect(harness.server.view.connections().length).toBe(1);
-    // A spoiled hello may have asked for the longest timeout that there is.
+    // A mutated connect request may have asked for the maximum session timeout.
     for (let i = 0; i < 3; i++) {
       await judge.do(11);
       await harness.clock.advance(9000);

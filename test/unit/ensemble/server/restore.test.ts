@@ -1,4 +1,4 @@
-/** `restore` of the AdminServer, and a disk that fails or loses power in the middle of it. */
+/** Tests the AdminServer's `restore` command, including disk and power failures while it runs. */
 
 import { describe, expect, test } from 'vitest';
 import { decodeUtf8 } from '../../../../src/core/base/text.ts';
@@ -34,7 +34,7 @@ function command(harness: Harness, name: string, body: Uint8Array = new Uint8Arr
   });
 }
 
-/** A server with /new, as a snapshot. */
+/** Returns a snapshot of a server that has the znode /new. */
 async function someSnapshot(): Promise<Uint8Array> {
   const harness = await Harness.start({ config });
   const client = await harness.join();
@@ -59,7 +59,7 @@ async function has(harness: Harness, path: string): Promise<boolean> {
 }
 
 describe('restore', () => {
-  test('takes the place of everything, and zxids go on', async () => {
+  test('replaces the whole tree and continues with higher zxids', async () => {
     const harness = await withOld();
     const client = await harness.join();
     const before = harness.server.view.tree.lastZxid;
@@ -71,12 +71,12 @@ describe('restore', () => {
     expect([await has(harness, '/old0'), await has(harness, '/new')]).toEqual([false, true]);
     const again = await harness.join();
     expect((await again.do(1, ask.create('/after', 'x'))).zxid > before + 1n).toBe(true);
-    // A session of the snapshot is back, with all of its time before it.
+    // A session from the snapshot is restored with its full timeout.
     expect(harness.server.view.sessionCount).toBeGreaterThan(1);
     await harness.server.stop();
   });
 
-  test('a disk that refuses leaves what there was, durable and served', async () => {
+  test('keeps the old state durable and available when the disk write fails', async () => {
     const snapshot = await someSnapshot();
     const disk = memoryDisk();
     const writeWhole = disk.writeWhole.bind(disk);
@@ -94,7 +94,7 @@ describe('restore', () => {
     await next.server.stop();
   });
 
-  test('a power cut at any moment leaves the one state or the other', async () => {
+  test('leaves either the old or the new state after a power failure at any point', async () => {
     const snapshot = await someSnapshot();
     const seen = new Set<string>();
     for (let turns = 0; turns < 60; turns++) {
@@ -117,7 +117,7 @@ describe('restore', () => {
     expect([...seen].sort()).toEqual(['new', 'old']);
   });
 
-  test('what still waited to be let in when it began comes to nothing', async () => {
+  test('discards requests that were still waiting in the throttler', async () => {
     const disk = memoryDisk();
     const harness = await Harness.start({
       disk,
@@ -136,7 +136,7 @@ describe('restore', () => {
     await next.server.stop();
   });
 
-  test('without the new state’s snapshot the log cannot be taken for its beginning', async () => {
+  test('makes a restart fail if the restored snapshot is deleted, instead of replaying the log on the old state', async () => {
     const disk = memoryDisk();
     const harness = await withOld(disk);
     const { zxid } = { zxid: harness.server.view.tree.lastZxid + 1n };

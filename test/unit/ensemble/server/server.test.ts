@@ -8,8 +8,8 @@ import { Harness, settle } from './harness.ts';
 
 const exists = (path: string): Buffer => ask.read(path);
 
-describe('time', () => {
-  test('a silent session expires in its tick, and its connection and ephemerals with it', async () => {
+describe('expiry', () => {
+  test('ends a silent session on its tick, with its connection and ephemerals', async () => {
     const harness = await Harness.start();
     const silent = await join(harness);
     const lively = await join(harness);
@@ -28,7 +28,7 @@ describe('time', () => {
     expect((await lively.do(3, exists('/mine'))).err).toBe(-101);
   });
 
-  test('a connection that never asks for a session is closed after ten seconds', async () => {
+  test('closes a connection that requests no session within ten seconds', async () => {
     const harness = await Harness.start();
     const client = harness.open();
     await harness.clock.advance(9_900);
@@ -37,7 +37,7 @@ describe('time', () => {
     expect(client?.closed).toBe(true);
   });
 
-  test('a session that is never taken up again expires after a restart', async () => {
+  test('ends a session that is not resumed after a restart', async () => {
     const disk = memoryDisk();
     const before = await Harness.start({ disk });
     const client = await join(before);
@@ -53,7 +53,7 @@ describe('time', () => {
     expect((await watcher.do(3, exists('/mine'))).err).toBe(-101);
   });
 
-  test('used containers and old TTL nodes go', async () => {
+  test('deletes emptied containers and expired TTL znodes', async () => {
     const harness = await Harness.start({
       config: { extendedTypesEnabled: 'true', 'znode.container.checkIntervalMs': '1000', maxSessionTimeout: '600000' },
     });
@@ -69,7 +69,7 @@ describe('time', () => {
     expect((await client.do(3, exists('/t'))).err).toBe(-101);
   });
 
-  test('the limit of deletions per minute holds', async () => {
+  test('respects the limit on container deletions per minute', async () => {
     const harness = await Harness.start({
       config: {
         'znode.container.checkIntervalMs': '1000',
@@ -91,8 +91,8 @@ describe('time', () => {
   });
 });
 
-describe('limits', () => {
-  test('connections from one address, and in all', async () => {
+describe('resource limits', () => {
+  test('cap the connections per address and in total', async () => {
     const harness = await Harness.start({ config: { maxClientCnxns: '2', maxCnxns: '3' } });
     const first = harness.open('1.1.1.1');
     expect(harness.open('1.1.1.1')).toBeDefined();
@@ -105,7 +105,7 @@ describe('limits', () => {
     expect(await harness.word('srvr')).toBe('');
   });
 
-  test('too many requests in hand: the server stops reading, and goes on when they are done', async () => {
+  test('pause reading while too many requests are outstanding', async () => {
     const harness = await Harness.start({ config: { globalOutstandingLimit: '10' } });
     const client = await join(harness);
     const other = await join(harness);
@@ -118,7 +118,7 @@ describe('limits', () => {
     expect(client.replies().map(({ xid, err }) => [xid, err])).toEqual(frames.map((_, at) => [at + 1, 0]));
   });
 
-  test('a client that does not read is not read from either', async () => {
+  test('pause reading from a client that does not read its replies', async () => {
     const harness = await Harness.start();
     const client = await join(harness);
     client.bufferedBytes = 2 * 1024 * 1024;
@@ -132,7 +132,7 @@ describe('limits', () => {
     expect(client.replies().map(({ xid }) => xid)).toEqual([1, 2]);
   });
 
-  test('events do not pile up for ever for a client that does not read', async () => {
+  test('close a client whose unread watch events pile up', async () => {
     const harness = await Harness.start();
     const client = await join(harness);
     const other = await join(harness);
@@ -144,8 +144,8 @@ describe('limits', () => {
   });
 });
 
-describe('order', () => {
-  test("a read waits for its own session's writes, and for nobody else's", async () => {
+describe('request processing', () => {
+  test('delays a read only for the writes of its own session', async () => {
     const harness = await Harness.start();
     const writer = await join(harness);
     const reader = await join(harness);
@@ -155,7 +155,7 @@ describe('order', () => {
     writer.ask(2, ask.delete('/a'));
     writer.ask(3, exists('/a'));
     reader.ask(3, exists('/a'));
-    // Before the disk has answered: the reader has its answer, the writer none.
+    // The disk write is still pending, so only the reader has a reply.
     expect(reader.replies().map(({ err }) => err)).toEqual([-101]);
     expect(writer.replies()).toEqual([]);
     await settle();
@@ -168,7 +168,7 @@ describe('order', () => {
     ]);
   });
 
-  test('bytes that come one by one say the same', async () => {
+  test('handles requests that arrive one byte at a time', async () => {
     const harness = await Harness.start();
     const client = await join(harness);
     const bytes = Buffer.concat([
@@ -185,7 +185,7 @@ describe('order', () => {
     ]);
   });
 
-  test('one fsync serves all that came while the last one ran', async () => {
+  test('uses one fsync for all writes that arrived during the previous one', async () => {
     const harness = await Harness.start();
     const client = await join(harness);
     const { syncs } = harness.disk;
@@ -196,8 +196,8 @@ describe('order', () => {
   });
 });
 
-describe('the disk', () => {
-  test('what could not be written is never answered, and the server says that it cannot go on', async () => {
+describe('persistence', () => {
+  test('never acknowledges a failed write, and reports a fatal failure', async () => {
     const harness = await Harness.start();
     const client = await join(harness);
     expect((await client.do(1, ask.create('/a', ''))).err).toBe(0);
@@ -214,7 +214,7 @@ describe('the disk', () => {
     expect(client.replies()).toEqual([]);
   });
 
-  test('after a power cut everything that was answered is there', async () => {
+  test('keeps every acknowledged write across a power failure', async () => {
     const disk = memoryDisk();
     const before = await Harness.start({ disk, config: { snapCount: '20' } });
     const client = await join(before);
@@ -228,7 +228,7 @@ describe('the disk', () => {
     expect(await after.word('mntr')).toContain('zk_digest_mismatches_count\t0\n');
   });
 
-  test('snapshots are taken, logs rolled, and old files purged', async () => {
+  test('takes snapshots, rolls logs and purges old files', async () => {
     const config = { snapCount: '10', 'autopurge.purgeInterval': '1', maxSessionTimeout: '100000000' };
     const harness = await Harness.start({ config });
     const client = await join(harness, 100_000_000);
@@ -242,7 +242,7 @@ describe('the disk', () => {
     expect(await count('log.')).toBeLessThanOrEqual(5);
   });
 
-  test('a stop finishes what was begun, and leaves sessions as they are', async () => {
+  test('finishes pending writes on stop, and keeps the sessions', async () => {
     const disk = memoryDisk();
     const harness = await Harness.start({ disk });
     const client = await join(harness);
@@ -258,10 +258,10 @@ describe('the disk', () => {
   });
 });
 
-describe('who may see what, since 3.8.4', () => {
+describe('read permission checks since 3.8.4', () => {
   const locked = jute.vector([jute.acl(4, 'world', 'anyone')]);
 
-  test('exists asks for READ, and leaves no watch without it', async () => {
+  test('make exists fail and set no watch without READ', async () => {
     const harness = await Harness.start();
     const client = await join(harness);
     await client.do(1, ask.create('/locked', '', 0, locked));
@@ -269,7 +269,7 @@ describe('who may see what, since 3.8.4', () => {
     expect(await harness.word('wchs')).toBe('0 connections watching 0 paths\nTotal watches:0\n');
   });
 
-  test('events are kept from those who may not read', async () => {
+  test('hide watch events from clients without READ', async () => {
     for (const [eventsNeedRead, seen] of [
       ['true', 0],
       ['false', 1],
@@ -284,8 +284,8 @@ describe('who may see what, since 3.8.4', () => {
   });
 });
 
-describe('as since 3.9', () => {
-  test('an event names its transaction; one that was missed names none', async () => {
+describe('behaviour since 3.9', () => {
+  test('a watch event carries its zxid, but a replayed event does not', async () => {
     const harness = await Harness.start();
     const a = await join(harness);
     const b = await join(harness);
@@ -302,7 +302,7 @@ describe('as since 3.9', () => {
     ]);
   });
 
-  test('create2 within a multi is answered with the stat, and create is not', async () => {
+  test('create2 in a multi returns the stat, and create does not', async () => {
     const harness = await Harness.start();
     const client = await join(harness);
     const { body } = await client.do(
@@ -317,7 +317,7 @@ describe('as since 3.9', () => {
     ]);
   });
 
-  test('an ACL entry without a scheme is not valid, one without an id cannot be read', async () => {
+  test('an ACL entry without a scheme gives InvalidACL, and one without an id gives MarshallingError', async () => {
     const harness = await Harness.start();
     const client = await join(harness);
     const codes: number[] = [];
@@ -333,12 +333,12 @@ describe('as since 3.9', () => {
   });
 });
 
-describe('requests that nobody may send', () => {
+describe('an internal operation sent by a client', () => {
   test.each([
     [-10, 'createSession'],
     [20, 'deleteContainer'],
     [13, 'check'],
-  ])('%i, %s', async (type) => {
+  ])('gets Unimplemented and closes the connection: %i (%s)', async (type) => {
     const harness = await Harness.start();
     const client = await join(harness);
     client.ask(3, exists('/'));
@@ -354,8 +354,8 @@ describe('requests that nobody may send', () => {
   });
 });
 
-describe('a session taken up again', () => {
-  test('by the wrong password closes the one that had it, and gets nothing', async () => {
+describe('reconnecting', () => {
+  test('with a wrong session password closes both connections but keeps the session', async () => {
     const harness = await Harness.start();
     const first = await join(harness);
     const thief = await harness.join({ sessionId: first.sessionId, password: Buffer.alloc(16) });
@@ -365,7 +365,7 @@ describe('a session taken up again', () => {
     expect(again.sessionId).toBe(first.sessionId);
   });
 
-  test('answers of the old connection do not go to a new one that got its number', async () => {
+  test('does not deliver old replies to a new connection that reuses the key', async () => {
     const harness = await Harness.start();
     const first = await join(harness);
     first.ask(1, ask.create('/a', ''));

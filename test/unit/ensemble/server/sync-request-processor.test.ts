@@ -1,4 +1,4 @@
-/** When snapshots are taken, in which form, and what a disk that is slow or full does to a server. */
+/** Tests when and in which format snapshots are taken, and how a slow or full disk affects the server. */
 
 import { describe, expect, test } from 'vitest';
 import { ask } from '../../../interop/server-conversation.ts';
@@ -9,7 +9,7 @@ const snapshots = (harness: Harness): string[] =>
   [...harness.disk.files.keys()].filter((name) => name.startsWith('snapshot.') && name !== 'snapshot.0');
 
 describe('snapshots', () => {
-  test('are taken when the log has grown by a size', async () => {
+  test('are taken when the log exceeds snapSizeLimitInKb', async () => {
     const harness = await Harness.start({ config: { snapSizeLimitInKb: '8' } });
     const client = await harness.join();
     await client.do(1, ask.create('/a', 'small'));
@@ -20,7 +20,7 @@ describe('snapshots', () => {
     await harness.server.stop();
   });
 
-  test('not when the size is off', async () => {
+  test('are not triggered by size when snapSizeLimitInKb is disabled', async () => {
     const harness = await Harness.start({ config: { snapSizeLimitInKb: '-1' } });
     const client = await harness.join();
     await client.do(1, ask.create('/a', ''));
@@ -28,7 +28,7 @@ describe('snapshots', () => {
     expect(snapshots(harness)).toEqual([]);
   });
 
-  test('are packed when that is asked for, and read whatever is asked for', async () => {
+  test('are compressed as configured, and can be read with any compression setting', async () => {
     const disk = memoryDisk();
     const config = { snapCount: '4', 'snapshot.compression.method': 'snappy' };
     const harness = await Harness.start({ disk, config });
@@ -42,15 +42,15 @@ describe('snapshots', () => {
     expect(again.server.view.tree.digest).toBe(harness.server.view.tree.digest);
   });
 
-  test('a way of packing that does not exist is refused by its key', async () => {
+  test('reject an unknown compression method with an error that names the key', async () => {
     await expect(Harness.start({ config: { 'snapshot.compression.method': 'zstd' } })).rejects.toThrow(
       'snapshot.compression.method=zstd',
     );
   });
 });
 
-describe('the disk', () => {
-  test('a new directory without room for its first snapshot is not served', async () => {
+describe('the server\'s disk handling', () => {
+  test('fails the start if the first snapshot cannot be written', async () => {
     const disk = memoryDisk();
     disk.failWith(new Error('ENOSPC'));
     await expect(Harness.start({ disk })).rejects.toMatchObject({ code: 'WriteFailed', file: 'snapshot.0' });
@@ -59,17 +59,17 @@ describe('the disk', () => {
     expect((await (await harness.join()).do(1, ask.create('/a', ''))).err).toBe(0);
   });
 
-  test('a slow sync is counted', async () => {
+  test('counts a slow fsync', async () => {
     const harness = await Harness.start({ config: { 'fsync.warningthresholdms': '20' } });
     const client = await harness.join();
     client.ask(1, ask.create('/a', ''));
-    // The sync has begun; while it runs, time goes on.
+    // The fsync has started, and the clock advances while it runs.
     await new Promise((resolve) => setImmediate(resolve));
     await harness.clock.advance(30);
     expect(new Map(harness.server.view.stats.counters()).get('fsync_threshold_exceed_count')).toBe(1);
   });
 
-  test('every write is answered, in order, however syncs and requests fall', async () => {
+  test('answers every write when requests interleave with fsyncs', async () => {
     const disk = memoryDisk();
     const harness = await Harness.start({ disk });
     const clients = await Promise.all([harness.join(), harness.join()]);

@@ -1,11 +1,14 @@
-/** A whole server that is held up by its disk: who waits, who is turned away, and in which order they are told. */
+/**
+ * Tests throttling on a complete server with a blocked disk: which requests wait, which are rejected, and the order of
+ * replies.
+ */
 
 import { expect, test } from 'vitest';
 import { ask } from '../../../interop/server-conversation.ts';
 import { memoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
 import { Harness, settle } from './harness.ts';
 
-/** A disk whose log can be kept from becoming durable. */
+/** Creates a disk whose log syncs can be blocked. */
 function slowDisk(): { disk: MemoryDisk; hold(): void; release(): void } {
   const inner = memoryDisk();
   let gate: Promise<void> | null = null;
@@ -42,7 +45,7 @@ function slowDisk(): { disk: MemoryDisk; hold(): void; release(): void } {
 const figure = async (harness: Harness, name: string): Promise<string | undefined> =>
   new RegExp(`^zk_${name}\\t(\\S+)`, 'm').exec(await harness.word('mntr'))?.[1];
 
-test('with one request at a time, others wait, and those that waited too long are told so in their turn', async () => {
+test('with a limit of one request, requests that wait too long are rejected as throttled, in order', async () => {
   const { disk, hold, release } = slowDisk();
   const harness = await Harness.start({
     disk,
@@ -73,7 +76,7 @@ test('with one request at a time, others wait, and those that waited too long ar
   expect(await figure(harness, 'throttled_ops')).toBe('2');
 });
 
-test('a client that is gone has its waiting requests dropped; its session lives on', async () => {
+test('the queued requests of a disconnected client are dropped, but its session survives', async () => {
   const { disk, hold, release } = slowDisk();
   const harness = await Harness.start({ disk, config: { request_throttle_max_requests: '1' } });
   const busy = await harness.join();
@@ -94,7 +97,7 @@ test('a client that is gone has its waiting requests dropped; its session lives 
   expect(again.sessionId).toBe(gone.sessionId);
 });
 
-test('large requests that are not done yet leave no room for others', async () => {
+test('a large request is rejected while other large requests use up the byte limit', async () => {
   const { disk, hold, release } = slowDisk();
   const harness = await Harness.start({ disk, config: { largeRequestThreshold: '100', largeRequestMaxBytes: '1000' } });
   const first = await harness.join();
@@ -114,7 +117,7 @@ test('large requests that are not done yet leave no room for others', async () =
   expect(await figure(harness, 'large_requests_rejected')).toBe('1');
 });
 
-test('sessions cost tokens, and who finds none is sent away', async () => {
+test('a connection is rejected when no session tokens are left', async () => {
   const harness = await Harness.start({
     config: { connection_throttle_tokens: '2', connection_throttle_fill_time: '1000' },
   });

@@ -1,30 +1,30 @@
-/** What the servers of a transcript keep, and what their clients ask. */
+/** The persisted state of the servers in a transcript, and the requests of their clients. */
 
 import type { ForwardedRequest } from '../../../../src/server/replication/messages.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { counterOf } from '../../../../src/core/model/zxid.ts';
 
-/** ZooDefs.OpCode.reconfig, as a transaction */
+/** The transaction type of ZooDefs.OpCode.reconfig. */
 const RECONFIG = 16;
 
-/** What a server keeps when its process ends. */
+/** The state of a server that survives the end of its process. */
 export interface Disk {
   log: Transaction[];
-  /** Before the log begins, the state came in a snapshot. */
+  /** The zxid of the snapshot that precedes the log. */
   base: bigint;
   accepted: number;
   current: number;
 }
 
 export interface Given {
-  /** Transactions in the log, such as 0x100000001n. */
+  /** The zxids of the logged transactions, such as 0x100000001n. */
   readonly log?: readonly bigint[];
   readonly base?: bigint;
   readonly accepted?: number;
   readonly current?: number;
 }
 
-/** One that changes nothing, or the configuration. */
+/** Creates a reconfig transaction if `config` is given, and otherwise a transaction that changes nothing. */
 export function transaction(zxid: bigint, config: string | null = null): Transaction {
   const type = config === null ? -1 : RECONFIG;
   const header = { sessionId: 7n, cxid: 1, zxid, timeMs: 0n, type };
@@ -36,7 +36,7 @@ export function transaction(zxid: bigint, config: string | null = null): Transac
   };
 }
 
-/** Of the one client there is. */
+/** Creates a request from the scenario's only client. */
 export const request = (type: number): ForwardedRequest => ({
   sessionId: 7n,
   cxid: 1,
@@ -45,10 +45,13 @@ export const request = (type: number): ForwardedRequest => ({
   identities: [],
 });
 
-/** The last transaction in the log; what the tree came with when there is none. */
+/** Returns the zxid of the last logged transaction, or of the snapshot if the log is empty. */
 export const lastOf = ({ log, base }: Disk): bigint => log.at(-1)?.header.zxid ?? base;
 
-/** From the newest transaction at or before `from`; empty when the log does not reach back so far. */
+/**
+ * Reads the log from the newest transaction at or before `from`. The result is empty if the log does not reach back
+ * that far.
+ */
 export function readFrom({ log, base }: Disk, from: bigint): Transaction[] {
   const at = log.findLastIndex(({ header }) => header.zxid <= from);
   if (at >= 0) return log.slice(at);

@@ -1,7 +1,7 @@
 /**
- * Servers of one ensemble on a stage: the pure machines of a leader and its learners, wired to each other and to disks
- * that do as they are told. Everything that happens is written down: a line for each cause (a packet that arrives, a
- * disk that is done, a client, time), and below it, indented, what the server does about it.
+ * Connects the leader and learner state machines of one ensemble to each other and to simulated disks, and records a
+ * transcript. Each input (a packet, a finished disk task, a client request or a tick) gets a line, followed by indented
+ * lines for the server's reaction.
  */
 
 import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
@@ -37,13 +37,13 @@ export class Stage {
   readonly #disks = new Map<number, Disk>();
   readonly #learners = new Map<number, { readonly machine: Learner; readonly observer: boolean }>();
   readonly #tasks: { readonly sid: number; readonly task: Task }[] = [];
-  /** Appended and not yet on disk, by server. */
+  /** The first zxid that is appended but not yet synced, by server. */
   readonly #unsynced = new Map<number, bigint>();
-  /** Disks that are slow. */
+  /** The servers whose disk is stalled. */
   readonly #slow = new Set<number>();
   readonly #cannotCut = new Set<number>();
   readonly #touched = new Map<number, TouchedSession[]>();
-  /** Whose client asked for a transaction. */
+  /** The server whose client requested each transaction. */
   readonly #askers = new Map<bigint, number>();
   #packets: Packet[] = [];
   #voters = [1, 2, 3];
@@ -56,7 +56,7 @@ export class Stage {
     return `${this.#lines.join('\n')}\n`;
   }
 
-  /** A sentence for the reader. */
+  /** Adds an explanatory comment to the transcript. */
   say(text: string): this {
     if (this.#lines.length > 0) this.#lines.push('');
     this.#lines.push(`# ${text}`);
@@ -74,7 +74,7 @@ export class Stage {
     return this;
   }
 
-  /** The election has chosen it. */
+  /** Starts the server as the elected leader. */
   leads(sid: number): this {
     const disk = this.#disk(sid);
     const machine = new Leader({
@@ -97,7 +97,7 @@ export class Stage {
     return this;
   }
 
-  /** It has found the leader and connects to it. */
+  /** Starts the server as a learner that connects to the leader. */
   joins(sid: number, { observer = false, wantsTree = false } = {}): this {
     const disk = this.#disk(sid);
     const machine = new Learner({
@@ -117,7 +117,7 @@ export class Stage {
     return this;
   }
 
-  /** Its disk takes its time from now on, until `disk` is called. */
+  /** Stalls the server's disk until `resumeDisk` is called. */
   slow(sid: number): this {
     this.#slow.add(sid);
     this.#lines.push(`the disk of ${this.#name(sid)} is slow from here on`);
@@ -129,13 +129,13 @@ export class Stage {
     return this;
   }
 
-  /** Packets arrive and disks get done, until there is nothing left to do. */
+  /** Delivers packets and completes disk tasks until none is left. */
   settle(): this {
     for (let steps = 0; steps < 1000; steps++) if (!this.#deliver() && !this.#work()) return this;
     throw new Error('it goes on for ever');
   }
 
-  /** A client writes, or changes the configuration, at this server. */
+  /** Sends a write, or a reconfig if `config` is given, from a client of this server. */
   write(sid: number, config: string | null = null): this {
     this.#lines.push(
       `a client of ${this.#name(sid)} ${config === null ? 'writes' : `asks for the configuration "${config}"`}`,
@@ -152,7 +152,7 @@ export class Stage {
     return this;
   }
 
-  /** A client moves here from another server. */
+  /** Moves a client's session to this server from another one. */
   revalidate(sid: number, sessionId: bigint): this {
     this.#lines.push(`session ${sessionId} comes to ${this.#name(sid)}`);
     this.#learn(sid, { kind: 'revalidate', sessionId, timeoutMs: 4000 });
@@ -164,19 +164,19 @@ export class Stage {
     return this;
   }
 
-  /** Another configuration is proposed. */
+  /** Sets the voters of the configuration that will be proposed. */
   changes(voters: readonly number[]): this {
     this.#next = voters;
     return this;
   }
 
-  /** All its snapshots are newer than what it may be told to cut off. */
+  /** Simulates a server whose snapshots are all too new for a truncation. */
   cannotCut(sid: number): this {
     this.#cannotCut.add(sid);
     return this;
   }
 
-  /** The leader's log has a last proposal that no packet left with. */
+  /** Crashes the leader after it has logged a proposal but before it has sent it. */
   crashesWithIt(sid: number): this {
     this.write(sid);
     this.#packets = [];
@@ -185,7 +185,7 @@ export class Stage {
     return this.crashes(sid);
   }
 
-  /** A write that would get the last counter of the epoch. */
+  /** Proposes a write with the last zxid counter of the epoch. */
   runsOut(sid: number): this {
     const zxid = makeZxid(this.#leader?.machine.epoch ?? 0, 0xffff_ffff);
     this.#lines.push(`a client of ${this.#name(sid)} writes, and the next zxid is ${hex(zxid)}`);
@@ -193,7 +193,7 @@ export class Stage {
     return this;
   }
 
-  /** Half ticks pass at everybody, or at one server only. */
+  /** Advances by `count` half ticks on all servers, or on one server only. */
   ticks(count: number, only: number | null = null): this {
     for (let i = 0; i < count; i++) {
       this.#nowMs += TICK_MS / 2;
@@ -205,13 +205,13 @@ export class Stage {
     return this;
   }
 
-  /** Time passes, and this server does nothing meanwhile. */
+  /** Advances the time without delivering ticks, which simulates a process pause. */
   paused(ticks: number): this {
     this.#nowMs += ticks * TICK_MS;
     return this;
   }
 
-  /** Its process ends; what is not on its disk is lost. */
+  /** Ends the server's process. Unsynced transactions are lost. */
   crashes(sid: number): this {
     this.#lines.push(`${this.#name(sid)} crashes`);
     const lost = this.#unsynced.get(sid);
@@ -229,7 +229,7 @@ export class Stage {
     return this;
   }
 
-  /** Nobody leads. */
+  /** Removes the leader and disconnects all learners. */
   #alone(): void {
     for (const sid of this.#learners.keys()) this.#lines.push(`  ${this.#name(sid)} loses its leader`);
     this.#leader = null;
@@ -276,7 +276,7 @@ export class Stage {
     this.#step(sid, { kind: 'durable', zxid });
   }
 
-  /** Nothing is changed; the tree is asked for on a new connection. */
+  /** Handles an impossible truncation: the learner changes nothing and reconnects to request a snapshot. */
   #comesAgain(sid: number): void {
     this.#lines.push(`${this.#name(sid)} has no snapshot that is old enough, changes nothing, and ends the connection`);
     this.#learners.delete(sid);

@@ -1,4 +1,7 @@
-/** The server's own taps on the machines of a scene: the events from which the lab would draw it. */
+/**
+ * Attaches the server's event taps to the state machines of a scenario, and collects the events that the Lab would
+ * draw.
+ */
 
 import type { LeaderEffects, LearnerEffects } from '../../../../src/server/replication/effects.ts';
 import { LeaderTap, tapLearner } from '../../../../src/server/replication/event-taps.ts';

@@ -1,7 +1,6 @@
 /**
- * The conversations that matter, as texts for a reviewer: each scene is played by the machines and must read as its
- * file says. `npx vitest run --project unit test/unit/ensemble/transcripts -u` writes the files anew; whoever does so
- * reads them before they are committed.
+ * Runs the important replication scenarios on the state machines and compares each transcript with its text file. Run
+ * vitest on this file with `-u` to regenerate the files, and review them before committing.
  */
 
 import { expect, test } from 'vitest';
@@ -9,17 +8,17 @@ import { marksOf } from '../../../../src/features/lab/core/timeline/marks.ts';
 import { makeZxid } from '../../../../src/core/model/zxid.ts';
 import { Stage } from './stage.ts';
 
-/** Zxids of one epoch, from a counter to another. */
+/** Returns the zxids of one epoch for an inclusive range of counters. */
 const zxids = (epoch: number, from: number, to: number): bigint[] =>
   Array.from({ length: to - from + 1 }, (_, i) => makeZxid(epoch, from + i));
 
-/** Server 3 leads epoch 2 after epoch 1; 1 and 2 have what it has. */
+/** Creates servers 1 to 3 with the same log from epoch 1. */
 function ready(): Stage {
   const log = zxids(1, 1, 2);
   return new Stage().given(1, { log }).given(2, { log }).given(3, { log });
 }
 
-/** The same, with the beginning of the epoch left out of the text. */
+/** Creates the same servers, with server 3 leading epoch 2 and all learners synced. */
 function serving(observer = false): Stage {
   const stage = ready().say('Server 3 is elected; servers 1 and 2 follow it.').leads(3).joins(1).joins(2).settle();
   return observer
@@ -286,7 +285,7 @@ const SCENES: Readonly<Record<string, () => Stage>> = {
       .settle(),
 };
 
-test.each(Object.keys(SCENES))('the lanes of %s show what its transcript says, and nothing else', (name) => {
+test.each(Object.keys(SCENES))('the Lab timeline of %s shows exactly the events in its transcript', (name) => {
   const {
     text,
     taps: { events },
@@ -308,7 +307,7 @@ test.each(Object.keys(SCENES))('the lanes of %s show what its transcript says, a
   expect(serving).toEqual(written(/^ {2}(\w+) (\d) serves clients in epoch (\d+)/gm));
 });
 
-test.each(Object.keys(SCENES))('%s', async (name) => {
+test.each(Object.keys(SCENES))('the transcript of %s matches its file', async (name) => {
   const stage = (SCENES[name] as () => Stage)();
   await expect(stage.text).toMatchFileSnapshot(`./${name}.txt`);
 });

@@ -1,4 +1,4 @@
-/** The words of the transcripts: Apache's names of packets, zxids in hex, and what a server does in plain English. */
+/** Formats transcript lines, with Apache's packet names, zxids in hex, and plain English for a server's actions. */
 
 import type { LeaderEvent, LearnerEvent, Task } from '../../../../src/server/replication/effects.ts';
 import type { LeaderMessage, LearnerMessage } from '../../../../src/server/replication/messages.ts';
@@ -50,7 +50,7 @@ export function learnerWords(message: LearnerMessage): string {
   }
 }
 
-/** null: there is nothing to see of it. */
+/** Returns null if the event does not appear in the transcript. */
 export function eventWords(event: LeaderEvent | LearnerEvent): string | null {
   switch (event.kind) {
     case 'serve':

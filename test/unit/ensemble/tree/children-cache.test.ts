@@ -9,11 +9,11 @@ function keptOf(sizes: readonly number[]): number[] {
   return [...sizes.keys()].filter((parent) => cache.get(parent) !== undefined);
 }
 
-test('the oldest lists go beyond 400, and beyond 8 MiB', () => {
+test('the cache evicts the oldest lists above 400 entries or 8 MiB', () => {
   expect(keptOf(Array.from({ length: 4000 }, () => 10))).toEqual(Array.from({ length: 400 }, (_, n) => 3600 + n));
   expect(keptOf([3 * MIB, 3 * MIB, 3 * MIB, MIB])).toEqual([1, 2, 3]);
 });
 
-test('a list that is too long by itself drives no other out', () => {
+test('a list above the size limit is not cached and evicts nothing', () => {
   expect(keptOf([10, 9 * MIB])).toEqual([0]);
 });

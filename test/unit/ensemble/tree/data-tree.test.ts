@@ -1,4 +1,4 @@
-/** The data tree against the simple one, on thousands of seeded random transactions, and its rules one by one. */
+/** Tests DataTree against a reference implementation on thousands of random transactions, and then rule by rule. */
 
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../../src/core/base/random.ts';
@@ -37,8 +37,8 @@ const create = (path: string, more: CreateMore = {}): TxnBody => ({
   ...more,
 });
 
-describe('against the simple tree', () => {
-  test.each(bySuite({ regular: [2], soak: [1, 2, 3, 4, 5, 6] }))('seed %i', (seed) => {
+describe('DataTree with random transactions', () => {
+  test.each(bySuite({ regular: [2], soak: [1, 2, 3, 4, 5, 6] }))('matches the reference tree (seed %i)', (seed) => {
     const tree = newTree();
     const simple = new SimpleTree();
     const maker = new TxnMaker(seededRandom(seed), tree, { nodesMax: seed * 60, oldForms: true });
@@ -56,7 +56,7 @@ describe('against the simple tree', () => {
       );
       if (i % 100 !== 99) continue;
       expect(walkTree(tree)).toEqual(simple.walk());
-      // Asked for again after every hundred changes, so that a list which was kept too long shows.
+      // The encoded child lists are read again every hundred changes, which exposes a stale cache entry.
       for (const { path } of simple.walk())
         expect(vector(ustring).read(new JuteReader(tree.encodedChildren(path))), path).toEqual(tree.children(path));
       expect(tree.digest).toBe(simple.digest());
@@ -74,7 +74,7 @@ describe('against the simple tree', () => {
 });
 
 describe('a new tree', () => {
-  test('is as Apache begins', () => {
+  test('has the same initial state as Apache\'s', () => {
     const tree = newTree();
     expect(tree.digest).toBe(0x51c6_d660n);
     expect(tree.nodeCount).toBe(5);
@@ -85,13 +85,13 @@ describe('a new tree', () => {
     expect(tree.children('/zookeeper')).toEqual(['config', 'quota']);
   });
 
-  test('digests can be off', () => {
+  test('keeps its digest at 0 when digests are disabled', () => {
     const tree = new DataTree({ extendedTypes: true, digestEnabled: false });
     tree.apply(txn(create('/a')));
     expect(tree.digest).toBe(0n);
   });
 
-  test.each(['a', '/a/', '//a', '/a//b', '/', ''])('finds nothing at %j that is not there', (path) => {
+  test.each(['a', '/a/', '//a', '/a//b', '/', ''])('looks up the path %j without normalizing it', (path) => {
     const tree = newTree();
     tree.apply(txn(create('/x')));
     expect(tree.has(path)).toBe(path === '/' || path === '');
@@ -101,8 +101,8 @@ describe('a new tree', () => {
   });
 });
 
-describe('owners', () => {
-  test('container and TTL owners are stored but not shown', () => {
+describe('ephemeral owners', () => {
+  test('are stored for container and TTL znodes, but hidden in the stat', () => {
     const tree = newTree();
     tree.apply(txn({ type: 19, path: '/c', data: null, acl: OPEN_ACL, parentCVersion: 1 }));
     tree.apply(txn({ type: 21, path: '/t', data: null, acl: OPEN_ACL, parentCVersion: 2, ttlMs: 5n }));
@@ -117,14 +117,14 @@ describe('owners', () => {
     expect([...tree.containers(), ...tree.ttlNodes()]).toEqual([]);
   });
 
-  test('without extended types a TTL owner is a session like any other', () => {
+  test('of TTL znodes are treated as ordinary sessions without extended types', () => {
     const tree = new DataTree({ extendedTypes: false, digestEnabled: true });
     tree.apply(txn({ type: 21, path: '/t', data: null, acl: OPEN_ACL, parentCVersion: 1, ttlMs: 5n }));
     expect(tree.stat('/t')?.ephemeralOwner).toBe(BigInt.asIntN(64, 0xff00_0000_0000_0005n));
     expect([...tree.ttlNodes()]).toEqual([]);
   });
 
-  test('closing a session deletes what its transaction names, in that order, then the rest', () => {
+  test('lose the znodes listed in closeSession in that order, and then the rest', () => {
     const tree = newTree();
     for (const path of ['/a', '/b', '/c']) tree.apply(txn(create(path, { ephemeral: true })));
     tree.apply(txn(create('/other', { ephemeral: true }), { sessionId: 0x78n }));
@@ -134,8 +134,8 @@ describe('owners', () => {
   });
 });
 
-describe('what is there already', () => {
-  test('a creation again gives NodeExists, keeps the node, and raises only the cversion of its parent', () => {
+describe('replay over a fuzzy snapshot', () => {
+  test('returns NodeExists for a repeated create, and updates only the parent', () => {
     const tree = newTree();
     tree.apply(txn(create('/a', { parentCVersion: 1 }), { zxid: 10n }));
     const before = tree.node('/a');
@@ -146,14 +146,14 @@ describe('what is there already', () => {
     expect(tree.node('/')).toMatchObject({ cversion: 3, pzxid: 11n });
   });
 
-  test('a creation with an older cversion leaves a newer parent alone', () => {
+  test('does not lower the parent\'s cversion or pzxid for an older create', () => {
     const tree = newTree();
     tree.apply(txn(create('/a', { parentCVersion: 5 }), { zxid: 50n }));
     tree.apply(txn(create('/b', { parentCVersion: 4 }), { zxid: 40n }));
     expect(tree.node('/')).toMatchObject({ cversion: 5, pzxid: 50n });
   });
 
-  test('deleting, setting and setACL of nothing change nothing but the pzxid of the parent', () => {
+  test('changes only the parent\'s pzxid for a delete, setData or setACL of a missing znode', () => {
     const tree = newTree();
     tree.apply(txn(create('/a'), { zxid: 5n }));
     expect(tree.apply(txn({ type: 2, path: '/a/gone' }, { zxid: 6n })).result).toEqual({ type: -1, err: -101 });
@@ -166,7 +166,7 @@ describe('what is there already', () => {
     });
   });
 
-  test('deleting a node whose later children are in the snapshot takes them along', () => {
+  test('deletes a znode together with the later children that the snapshot contains', () => {
     const tree = newTree();
     tree.apply(txn(create('/x')));
     tree.apply(txn(create('/x/later', { ephemeral: true })));
@@ -194,7 +194,7 @@ describe('quotas', () => {
   }
   const stats = (tree: DataTree): string => text(tree.node('/zookeeper/quota/q/zookeeper_stats')?.data);
 
-  test('are counted when the stats node comes, and kept up to date without a version', () => {
+  test('are counted when the stats znode is created, and updated without changing its version', () => {
     const tree = withQuota();
     expect(stats(tree)).toBe('count=2,bytes=7');
     const digest = tree.digest;
@@ -212,7 +212,7 @@ describe('quotas', () => {
     expect(tree.quotaAbove('/other')).toBeUndefined();
   });
 
-  test('end with the limits node', () => {
+  test('stop being tracked when the limits znode is deleted', () => {
     const tree = withQuota();
     tree.apply(txn({ type: 2, path: '/zookeeper/quota/q/zookeeper_limits' }));
     tree.apply(txn(create('/q/more')));
@@ -220,7 +220,7 @@ describe('quotas', () => {
     expect(tree.quotaAbove('/q')).toBeUndefined();
   });
 
-  test('unreadable stats are counted from -1, as Apache counts missing numbers', () => {
+  test('count from -1 when the stats are unreadable, as Apache does for missing numbers', () => {
     const tree = withQuota();
     tree.apply(txn({ type: 5, path: '/zookeeper/quota/q/zookeeper_stats', data: Buffer.from('rubbish'), version: 1 }));
     tree.apply(txn(create('/q/more', { data: null })));
@@ -228,8 +228,8 @@ describe('quotas', () => {
   });
 });
 
-describe('what is handed out', () => {
-  test('stays as it was when the node changes', () => {
+describe('DataTree memory handling', () => {
+  test('keeps a returned znode unchanged after later writes', () => {
     const tree = newTree();
     const short = new Uint8Array([1, 2, 3]);
     tree.apply(txn(create('/a', { data: short })));
@@ -241,7 +241,7 @@ describe('what is handed out', () => {
     expect(view).toMatchObject({ data: new Uint8Array([1, 2, 3]), version: 0 });
   });
 
-  test('long data too', () => {
+  test('keeps returned large data unchanged after later writes', () => {
     const tree = newTree();
     tree.apply(txn(create('/a', { data: new Uint8Array(5000).fill(1) })));
     const view = tree.node('/a');
@@ -250,7 +250,7 @@ describe('what is handed out', () => {
     expect(tree.node('/a')?.data?.every((byte) => byte === 2)).toBe(true);
   });
 
-  test('memory is used again', () => {
+  test('reuses the memory of deleted znodes', () => {
     const tree = newTree();
     const round = (): void => {
       for (let i = 0; i < 3000; i++) tree.apply(txn(create(`/n${i}`, { data: new Uint8Array(i % 1500) })));

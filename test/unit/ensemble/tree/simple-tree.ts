@@ -1,6 +1,6 @@
 /**
- * The data tree once more, as simply as it can be said: one object per node in a map by path, everything recomputed
- * from scratch when asked for. Slow on purpose; it is what the real one is compared with.
+ * A deliberately simple and slow data tree that serves as the reference for the real one. It holds one object per znode
+ * in a map by path, and recomputes everything on demand.
  */
 
 import { crc32 } from 'node:zlib';
@@ -31,7 +31,7 @@ const isTtl = (owner: bigint): boolean => owner < 0n && owner >> 56n === -1n;
 
 export class SimpleTree {
   readonly nodes = new Map<string, SimpleNode>();
-  /** Paths in the order in which they became ephemeral, for each session. */
+  /** The ephemeral paths of each session, in order of creation. */
   readonly ephemerals = new Map<bigint, string[]>();
 
   constructor() {
@@ -127,7 +127,7 @@ export class SimpleTree {
     return (this.nodes.get(path) as SimpleNode).acl;
   }
 
-  /** A node that is there, as clients see it. */
+  /** Returns the stat of an existing znode, as clients see it. */
   stat(path: string): Stat {
     const node = this.nodes.get(path) as SimpleNode;
     const { czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner } = node;
@@ -161,7 +161,7 @@ export class SimpleTree {
       .sort((a, b) => (a.path < b.path ? -1 : 1));
   }
 
-  /** Facts 4.8, word for word. */
+  /** Computes Apache's tree digest from scratch: the sum of the CRC-32 of each znode's path, data and stat fields. */
   digest(): bigint {
     let sum = 0n;
     for (const [path, node] of this.nodes) {

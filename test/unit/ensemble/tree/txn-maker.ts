@@ -1,6 +1,6 @@
 /**
- * Seeded random transactions that a server could have made, in order: every kind of node, sessions that come and go,
- * multis that succeed and fail, errors. Looks at a tree only through TreeReader, so any implementation serves.
+ * Generates a seeded sequence of valid transactions: all znode types, sessions that open and close, successful and
+ * failed multis, and errors. It reads the tree only through TreeReader, so it works with any implementation.
  */
 
 import { below, type Random } from '../../../../src/core/base/random.ts';
@@ -20,13 +20,14 @@ const NAMES = ['a', 'b', 'c', 'd', 'lock', 'config', '节点', 'with space', 'x'
 const FIRST_SESSION = 0x100_0000_0000_0001n;
 
 export interface TxnMakerOptions {
-  /** Nodes are kept below this many. */
+  /** The generator stops creating znodes at this count. */
   readonly nodesMax?: number;
   readonly dataBytesMax?: number;
   readonly firstZxid?: bigint;
   /**
-   * Some creates as before 3.4, without the parent's cversion, and closeSessions as before 3.6, without paths. Over a
-   * fuzzy snapshot their replay is not exact, in Apache either: that is why they were changed.
+   * Whether to include old formats: creates without the parent's cversion (before 3.4) and closeSessions without paths
+   * (before 3.6). Their replay over a fuzzy snapshot is not exact, even in Apache, which is why the formats were
+   * changed.
    */
   readonly oldForms?: boolean;
   readonly sessions?: number;
@@ -40,7 +41,7 @@ export class TxnMaker {
   #zxid: bigint;
   #timeMs = 1_700_000_000_000n;
   #nextSession = FIRST_SESSION;
-  /** Paths that exist, for choosing; may hold some that are gone. */
+  /** Candidate paths to pick from. Some may already be deleted. */
   #paths = ['/'];
 
   constructor(random: Random, tree: TreeReader, options: TxnMakerOptions = {}) {
@@ -50,7 +51,7 @@ export class TxnMaker {
     this.#zxid = this.#options.firstZxid - 1n;
   }
 
-  /** The next transaction; it must be applied to the tree before the one after it is asked for. */
+  /** Returns the next transaction. The caller must apply it to the tree before calling again. */
   next(): Transaction {
     this.#timeMs += BigInt(below(this.#random, 5000));
     const [sessionId, body] = this.#choose();
@@ -79,7 +80,10 @@ export class TxnMaker {
     return [session, this.#single(new Set())];
   }
 
-  /** @param touched paths that earlier parts of the same multi changed: parts must not depend on each other here */
+  /**
+   * @param touched The paths changed by earlier operations of the same multi. Generated operations must not depend on
+   *   each other.
+   */
   #single(touched: Set<string>): TxnBody {
     const dice = below(this.#random, 100);
     if (dice < 3) return { type: -1, err: -101 };
@@ -129,9 +133,10 @@ export class TxnMaker {
 
   #part(touched: Set<string>): TxnBody {
     const part = this.#single(touched);
-    // Apache up to 3.8 applies no create2 inside a multi, and silently drops the rest of it.
+    // Apache up to 3.8 does not apply create2 inside a multi, and silently drops the remaining operations.
     if (part.type === 15) return { ...part, type: 1 };
-    // An error here would fail the whole; a check does no harm. Apache applies no setACL inside a multi.
+    // An error would fail the whole multi, and Apache does not apply setACL inside one, so a harmless check is used
+    // instead.
     return part.type === -1 || part.type === 7 || part.type === 20 ? { type: 13, path: '/', version: -1 } : part;
   }
 

@@ -1,4 +1,4 @@
-/** A tree as plain data, for comparing two of them. */
+/** Converts a tree to plain data, so that two trees can be compared. */
 
 import type { TreeReader } from '../../../../src/server/tree/tree-reader.ts';
 import { formatAcl } from '../../../../src/core/model/acl.ts';
@@ -6,14 +6,14 @@ import { joinPath } from '../../../../src/core/model/zpath.ts';
 
 export interface WalkedNode {
   readonly path: string;
-  /** base64, or null */
+  /** The data in Base64, or null. */
   readonly data: string | null;
   readonly acl: readonly string[];
   readonly stat: Readonly<Record<string, string>>;
   readonly children: readonly string[];
 }
 
-/** Every node, sorted by path, as clients see it. */
+/** Returns every znode as clients see it, sorted by path. */
 export function walkTree(tree: TreeReader): WalkedNode[] {
   const out: WalkedNode[] = [];
   const visit = (path: string): void => {

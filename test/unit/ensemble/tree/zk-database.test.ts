@@ -1,4 +1,4 @@
-/** Snapshots written while the state changes, and what the replay makes of them. */
+/** Tests snapshots that are written while the state changes, and the replay on top of them. */
 
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../../src/core/base/random.ts';
@@ -13,7 +13,7 @@ import { walkTree } from './walk.ts';
 
 const newDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true });
 
-/** Applies the maker's next transaction and gives it back with its digest. */
+/** Applies the generator's next transaction and returns it with its digest. */
 function step(database: ZkDatabase, maker: TxnMaker): Transaction {
   const txn = maker.next();
   database.apply(txn);
@@ -42,7 +42,7 @@ function expectSame(actual: ZkDatabase, expected: ZkDatabase): void {
 }
 
 describe('a snapshot', () => {
-  test.each([1, 2, 3, 4, 5, 6, 7, 8])('written while every node read is followed by changes, seed %i', async (seed) => {
+  test.each([1, 2, 3, 4, 5, 6, 7, 8])('taken during concurrent writes yields the same state after replay (seed %i)', async (seed) => {
     const random = seededRandom(seed);
     const database = newDatabase();
     const maker = new TxnMaker(random, database.tree, { nodesMax: 250 });
@@ -69,7 +69,7 @@ describe('a snapshot', () => {
     expectSame(restored, database);
   });
 
-  test('of a state at rest is the state', async () => {
+  test('of an idle database restores the same state', async () => {
     const database = newDatabase();
     const maker = new TxnMaker(seededRandom(9), database.tree);
     for (let i = 0; i < 500; i++) step(database, maker);
@@ -79,7 +79,7 @@ describe('a snapshot', () => {
     expect(Buffer.concat([...snapshotChunks(restored.snapshot())]).equals(bytes)).toBe(true);
   });
 
-  test('does not open a node whose ACL was narrowed meanwhile, nor name a list that it has not', async () => {
+  test('keeps the old ACL of a znode whose ACL changes while it is written', async () => {
     const database = newDatabase();
     const closed = [{ perms: 1, id: { scheme: 'digest', id: 'a:b' } }];
     const narrower = [{ perms: 2, id: { scheme: 'digest', id: 'a:b' } }];
@@ -99,7 +99,7 @@ describe('a snapshot', () => {
     expect(restored.tree.node('/secret')?.acl).toEqual(closed);
   });
 
-  test('leaves out what was created meanwhile, the new owner of a removed node’s memory too', () => {
+  test('omits znodes created while it is written, even if they reuse a deleted znode’s slot', () => {
     const database = newDatabase();
     const header = { sessionId: 1n, cxid: 1, timeMs: 1n };
     let zxid = 0n;
@@ -131,7 +131,7 @@ describe('a snapshot', () => {
     expect(names.slice(4)).toEqual(['/b', '/c']);
   });
 
-  test('a node whose list is missing is closed to all until the replay', async () => {
+  test('with a missing ACL entry denies all access to the znode until the replay', async () => {
     const database = newDatabase();
     const source = database.snapshot();
     function* nodes(): IterableIterator<SnapshotNode> {
@@ -142,7 +142,7 @@ describe('a snapshot', () => {
     expect(restored.tree.node('/zookeeper')?.acl).toEqual([{ perms: 0, id: { scheme: 'world', id: 'anyone' } }]);
   });
 
-  test('two at once, and given up halfway', async () => {
+  test('is not affected by a second snapshot that is abandoned halfway', async () => {
     const database = newDatabase();
     const maker = new TxnMaker(seededRandom(4), database.tree);
     for (let i = 0; i < 200; i++) step(database, maker);
@@ -158,7 +158,7 @@ describe('a snapshot', () => {
 });
 
 describe('digests', () => {
-  test('a wrong one is counted, and the first remembered', () => {
+  test('that mismatch are counted, and the first zxid is recorded', () => {
     const database = newDatabase();
     const maker = new TxnMaker(seededRandom(4), database.tree);
     for (let i = 0; i < 10; i++) step(database, maker);
@@ -168,7 +168,7 @@ describe('digests', () => {
     expect(database.firstMismatch).toBe(11n);
   });
 
-  test('every 128th is kept, 1024 of them', () => {
+  test('are recorded for every 128th zxid, up to 1024 entries', () => {
     const database = newDatabase();
     const header = { sessionId: 1n, cxid: 1, timeMs: 1n, type: -1 };
     for (let zxid = 1n; zxid <= 128n * 1030n; zxid++) {

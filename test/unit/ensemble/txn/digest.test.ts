@@ -1,4 +1,4 @@
-/** The digest helpers agree with the tree that applies the transaction. */
+/** Tests that the digest helpers agree with the digest that DataTree maintains. */
 
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../../src/core/base/random.ts';
@@ -7,7 +7,7 @@ import { EMPTY_TREE_DIGEST, isDigested, moveDigest, nodeDigest } from '../../../
 import { joinPath } from '../../../../src/core/model/zpath.ts';
 import { TxnMaker } from '../tree/txn-maker.ts';
 
-test('the sum over all nodes is the digest of the tree', () => {
+test('the tree digest is the sum of all znode digests', () => {
   const tree = new DataTree({ extendedTypes: true, digestEnabled: true });
   expect(tree.digest).toBe(EMPTY_TREE_DIGEST);
   const maker = new TxnMaker(seededRandom(3), tree);
@@ -22,7 +22,7 @@ test('the sum over all nodes is the digest of the tree', () => {
   expect(sum).toBe(tree.digest);
 });
 
-test('below /zookeeper/ nothing counts', () => {
+test('znodes under /zookeeper/ are excluded from the digest', () => {
   expect(['/', '/zookeeper', '/zookeeper2', '/zookeeper/config'].map(isDigested)).toEqual([true, true, true, false]);
   const fields = {
     czxid: 0n,
@@ -39,7 +39,7 @@ test('below /zookeeper/ nothing counts', () => {
   expect(nodeDigest('/', null, fields)).toBe(nodeDigest('', null, fields));
 });
 
-test('the digest wraps at 64 bits, signed', () => {
+test('the digest wraps around as a signed 64-bit integer', () => {
   expect(moveDigest(2n ** 63n - 1n, 0, 1)).toBe(-(2n ** 63n));
   expect(moveDigest(0n, 5, 3)).toBe(-2n);
 });

@@ -1,4 +1,4 @@
-/** Transactions in the log's bytes: every type, both ways, and everything that is not one. */
+/** Tests the encoding and decoding of every transaction type in the log format, and of invalid input. */
 
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../../src/core/base/random.ts';
@@ -51,7 +51,11 @@ const withBody = (body: TxnBody, digest: bigint | null): Transaction => ({
 });
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
-/** Reads bytes that may be anything. @returns null when they were refused as they should be */
+/**
+ * Decodes arbitrary bytes.
+ *
+ * @returns Null if they were rejected with the expected WireError.
+ */
 function tryDecode(bytes: Uint8Array): Transaction | null {
   try {
     return decodeTransaction(bytes);
@@ -61,8 +65,8 @@ function tryDecode(bytes: Uint8Array): Transaction | null {
   }
 }
 
-describe('every type', () => {
-  test.each(bodies)('$type, there and back', (body) => {
+describe('the transaction codec', () => {
+  test.each(bodies)('round-trips type $type', (body) => {
     for (const digest of [null, -1n, 0x51c6_d660n]) {
       const bytes = encodeTransaction(withBody(body, digest));
       expect(decodeTransaction(bytes)).toEqual(withBody(body, digest));
@@ -70,7 +74,7 @@ describe('every type', () => {
     }
   });
 
-  test('byte for byte: a closeSession', () => {
+  test('encodes a closeSession to the expected bytes', () => {
     const bytes = encodeTransaction(withBody({ type: -11, paths: ['/e'] }, 2n));
     expect(hex(bytes)).toBe(
       'fffffffffffffffd' +
@@ -86,21 +90,21 @@ describe('every type', () => {
   });
 });
 
-describe('older forms', () => {
-  test('a create without the cversion of its parent is read as -1', () => {
+describe('older transaction formats', () => {
+  test('a create without the parent\'s cversion decodes it as -1', () => {
     const bytes = encodeTransaction(
       withBody({ type: 1, path: '/a', data, acl, ephemeral: false, parentCVersion: 6 }, null),
     );
     expect(decodeTransaction(bytes.subarray(0, -4)).body).toMatchObject({ path: '/a', parentCVersion: -1 });
   });
 
-  test('a digest of another version is left out', () => {
+  test('a digest of another version is ignored', () => {
     const bytes = encodeTransaction(withBody({ type: 2, path: '/a' }, 5n)).slice();
     bytes[bytes.length - 9] = 3;
     expect(decodeTransaction(bytes).digest).toBeNull();
   });
 
-  test('a lone check is read, and never written', () => {
+  test('a check outside a multi is decoded but never encoded', () => {
     const version = Buffer.from('00000001', 'hex');
     const deletion = encodeTransaction(withBody({ type: 2, path: '/a' }, null));
     const bytes = Buffer.concat([deletion, version]);
@@ -112,32 +116,33 @@ describe('older forms', () => {
   });
 });
 
-describe('what is no transaction', () => {
-  test('an unknown type is named', () => {
+describe('invalid transaction bytes', () => {
+  test('with an unknown type give an error that names the type', () => {
     const bytes = Buffer.from(encodeTransaction(withBody({ type: 2, path: '/a' }, null)));
     bytes.writeInt32BE(77, 28);
     expect(() => decodeTransaction(bytes)).toThrow(new WireError('a transaction of type 77, which is not known here'));
   });
 
-  test.each([14, -10, -11, 0])('a multi of type %i inside is refused', (type) => {
+  test.each([14, -10, -11, 0])('with an operation of type %i inside a multi are rejected', (type) => {
     const bytes = Buffer.from(encodeTransaction(withBody({ type: 14, parts: [{ type: 2, path: '/a' }] }, null)));
     bytes.writeInt32BE(type, 36);
     expect(tryDecode(bytes)).toBeNull();
   });
 
-  test('cut anywhere, it is refused or reads as an older form', () => {
+  test('that are truncated are rejected or decoded as an older format', () => {
     for (const body of bodies) {
       const bytes = encodeTransaction(withBody(body, 7n));
       for (let length = 0; length < bytes.length; length++) {
         const read = tryDecode(bytes.subarray(0, length));
-        // Twelve bytes that begin with 2 are a digest, not half a list: a list of two paths is longer.
+        // This cut leaves twelve bytes that start with 2. They decode as a digest, because a list of two paths would be
+        // longer.
         if (body.type === -11 && length === 44) continue;
         if (read !== null) expect(read.digest, `${body.type} cut to ${length} of ${bytes.length}`).toBeNull();
       }
     }
   });
 
-  test('random changes and random bytes give nothing but WireError', () => {
+  test('from random mutation cause no error other than WireError', () => {
     const random = seededRandom(11);
     const maker = new TxnMaker(random, new DataTree({ extendedTypes: true, digestEnabled: false }));
     for (let i = 0; i < 3000; i++) {

@@ -1,6 +1,6 @@
 /**
- * The rules of Apache’s watches (DataTree, WatchManager) as a list that is searched from end to end: what the tables are compared with.
- * It gives sets where the rules leave the order between connections open.
+ * Implements Apache’s watch rules (DataTree, WatchManager) with a linear list, as the reference for the real watch
+ * tables. It returns groups of events where the order between connections is unspecified.
  */
 
 import type { TreeChange } from '../../../../src/server/tree/changes.ts';
@@ -10,7 +10,7 @@ import { isWithin, parentPath } from '../../../../src/core/model/zpath.ts';
 export interface SimpleWatch {
   readonly connection: number;
   readonly path: string;
-  /** exist watches are data watches */
+  /** Exists watches are stored as data watches. */
   readonly kind: Exclude<WatchKind, 'exist'>;
 }
 
@@ -24,7 +24,7 @@ export class SimpleWatches {
     if (!this.watches.some((other) => same(other, watch))) this.watches.push(watch);
   }
 
-  /** removeWatches by type: 1 children, 2 data, 3 any, 4 persistent, 5 recursive. */
+  /** Removes watches by the removeWatches type: 1 children, 2 data, 3 any, 4 persistent, 5 persistent recursive. */
   remove(connection: number, path: string, type: number): boolean {
     const kinds: Record<number, readonly string[]> = {
       1: ['child'],
@@ -40,7 +40,7 @@ export class SimpleWatches {
     return this.watches.length < before;
   }
 
-  /** The groups of events, in order; within a group the order is open. */
+  /** Returns the groups of events in order. The order within a group is unspecified. */
   trigger(change: TreeChange): SimpleEvent[][] {
     const { path } = change;
     const parent = parentPath(path) ?? '/';

@@ -1,4 +1,7 @@
-/** Who hears of what, and in which order: rule by rule, and against the simple list on random watches and changes. */
+/**
+ * Tests which connections get which watch events, and in which order: rule by rule, and against a reference on random
+ * input.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { below, seededRandom } from '../../../../src/core/base/random.ts';
@@ -18,7 +21,9 @@ const change = (kind: TreeChange['kind'], path: string): TreeChange => ({
 const shown = (events: readonly WatchNotice[]): string[] =>
   events.map(({ connection, type, path }) => `${connection} ${eventName(type)} ${path}`);
 
-/** What each kind of watch on /a/b hears of a life, with a fresh watch after each event. */
+/**
+ * Returns the events that a watch on /a/b gets over the znode's lifetime. The watch is set again before each change.
+ */
 function life(kind: WatchKind): string[] {
   const tables = new WatchManagers();
   const steps = [
@@ -39,18 +44,18 @@ function life(kind: WatchKind): string[] {
   });
 }
 
-describe('kinds', () => {
-  test('exists and getData', () => {
+describe('watch types', () => {
+  test('exists and data watches fire on create, data change and delete', () => {
     const heard = ['1 NodeCreated /a/b', '1 NodeDataChanged /a/b', '1 NodeDeleted /a/b'];
     expect(life('exist')).toEqual(heard);
     expect(life('data')).toEqual(heard);
   });
 
-  test('getChildren', () => {
+  test('a child watch fires on child changes and on delete', () => {
     expect(life('child')).toEqual(['1 NodeChildrenChanged /a/b', '1 NodeChildrenChanged /a/b', '1 NodeDeleted /a/b']);
   });
 
-  test('persistent', () => {
+  test('a persistent watch fires on changes to the znode and to its child list', () => {
     expect(life('persistent')).toEqual([
       '1 NodeCreated /a/b',
       '1 NodeDataChanged /a/b',
@@ -60,7 +65,7 @@ describe('kinds', () => {
     ]);
   });
 
-  test('persistent recursive never hears NodeChildrenChanged', () => {
+  test('a persistent recursive watch fires for descendants, but never with NodeChildrenChanged', () => {
     expect(life('recursive')).toEqual([
       '1 NodeCreated /a/b',
       '1 NodeDataChanged /a/b',
@@ -73,7 +78,7 @@ describe('kinds', () => {
     ]);
   });
 
-  test('one-shot watches are used up, the others stay', () => {
+  test('one-shot watches are removed when they fire, and persistent ones remain', () => {
     const tables = new WatchManagers();
     for (const kind of ['data', 'child', 'persistent', 'recursive'] as const) tables.add(1, '/a', kind);
     tables.trigger(change('data', '/a'));
@@ -83,8 +88,8 @@ describe('kinds', () => {
   });
 });
 
-describe('one change', () => {
-  test('is told once to a connection, however many of its watches it meets', () => {
+describe('a change', () => {
+  test('notifies a connection once, however many of its watches match', () => {
     const tables = new WatchManagers();
     tables.add(1, '/a', 'recursive');
     tables.add(1, '/a/b', 'recursive');
@@ -94,7 +99,7 @@ describe('one change', () => {
     expect(shown(tables.trigger(change('deleted', '/a/b')))).toEqual(['1 NodeDeleted /a/b']);
   });
 
-  test('goes to watchers of the node, then to watchers of its children, then to those of the parent', () => {
+  test('notifies data watchers, then child watchers, then the parent\'s watchers', () => {
     const tables = new WatchManagers();
     tables.add(3, '/', 'child');
     tables.add(2, '/a', 'child');
@@ -109,7 +114,7 @@ describe('one change', () => {
     expect(tables.watchCount).toBe(2);
   });
 
-  test('uses up the child watch of a connection that heard of the deletion already', () => {
+  test('consumes the child watch of a connection that was already notified of the delete', () => {
     const tables = new WatchManagers();
     tables.add(1, '/a', 'data');
     tables.add(1, '/a', 'child');
@@ -117,7 +122,7 @@ describe('one change', () => {
     expect(tables.watchCount).toBe(0);
   });
 
-  test('carries its zxid, and the ACL that must let the watcher read', () => {
+  test('carries its zxid and the ACL to check for READ', () => {
     const tables = new WatchManagers();
     tables.add(1, '/a', 'data');
     tables.add(1, '/', 'child');
@@ -127,7 +132,7 @@ describe('one change', () => {
     ]);
   });
 
-  test('of a path that only begins alike is not told', () => {
+  test('does not trigger a recursive watch on a path that is only a string prefix', () => {
     const tables = new WatchManagers();
     tables.add(1, '/a', 'recursive');
     expect(tables.trigger(change('data', '/ab'))).toEqual([]);
@@ -138,14 +143,14 @@ describe('one change', () => {
   });
 });
 
-describe('after a reconnect', () => {
+describe('setWatches after a reconnect', () => {
   const nodes = new Map([
     ['/old', { mzxid: 5n, pzxid: 5n, acl: OPEN_ACL }],
     ['/new', { mzxid: 15n, pzxid: 15n, acl: READ_ACL }],
   ]);
   const view = { summary: (path: string) => nodes.get(path) };
 
-  test('what was missed is told at once, the rest is registered', () => {
+  test('fires missed events immediately and registers the other watches', () => {
     const tables = new WatchManagers();
     const all = ['/old', '/new', '/gone'];
     const lists = {
@@ -172,8 +177,8 @@ describe('after a reconnect', () => {
   });
 });
 
-describe('counts', () => {
-  test('wchs, wchc and wchp show the data table, watch_count both', () => {
+describe('watch statistics', () => {
+  test('cover only the data table in wchs, wchc and wchp, and both tables in watch_count', () => {
     const tables = new WatchManagers();
     tables.add(1, '/a', 'data');
     tables.add(1, '/a', 'exist');
@@ -197,11 +202,11 @@ describe('counts', () => {
   });
 });
 
-describe('against the simple list', () => {
+describe('the watch registry with random operations', () => {
   const paths = ['/', '/a', '/a/b', '/a/b/c', '/a/bc', '/d'];
   const kinds = ['data', 'exist', 'child', 'persistent', 'recursive'] as const;
 
-  test.each([1, 2, 3, 4])('seed %i', (seed) => {
+  test.each([1, 2, 3, 4])('matches the reference list (seed %i)', (seed) => {
     const random = seededRandom(seed);
     const pick = <T>(items: readonly T[]): T => items[below(random, items.length)] as T;
     const tables = new WatchManagers();

@@ -3,13 +3,13 @@ import { readCommandLine } from '../../../../src/hosts/cli/command-line.ts';
 
 const read = (...argv: string[]) => readCommandLine(argv, '1.2.3');
 
-test('opens the app when nothing is said', () => {
+test('the CLI opens the app by default', () => {
   expect(read()).toStrictEqual({ kind: 'open' });
   expect(read('open')).toStrictEqual({ kind: 'open' });
   expect(read('open', 'app.jsonl')).toStrictEqual({ kind: 'open', file: 'app.jsonl' });
 });
 
-test('serves on loopback, on the usual port, unless told otherwise', () => {
+test('serve defaults to loopback and the default port', () => {
   expect(read('serve')).toStrictEqual({ kind: 'serve', host: '127.0.0.1', port: null, connect: null });
   expect(read('serve', '--host', '0.0.0.0', '--port=0', '--connect', 'a:1,[::1]:2/x')).toStrictEqual({
     kind: 'serve',
@@ -20,14 +20,14 @@ test('serves on loopback, on the usual port, unless told otherwise', () => {
   expect(read('serve', '--host', '[::1]')).toMatchObject({ host: '::1' });
 });
 
-test('leaves everything behind `server` to the server', () => {
+test('all arguments after `server` are passed to the server', () => {
   expect(read('server', '-Da=b', '-D', 'c=d', '--help', 'zoo.cfg')).toStrictEqual({
     kind: 'server',
     argv: ['-Da=b', '-D', 'c=d', '--help', 'zoo.cfg'],
   });
 });
 
-test('prints the version and the help on standard output', () => {
+test('the version and the help are printed to standard output', () => {
   expect(read('--version')).toStrictEqual({ kind: 'end', exitCode: 0, out: '1.2.3\n', err: '' });
   for (const argv of [['--help'], ['serve', '--help'], ['help'], ['help', 'connections', 'list']]) {
     expect(read(...argv)).toMatchObject({
@@ -39,7 +39,7 @@ test('prints the version and the help on standard output', () => {
   }
 });
 
-test('every command stands in a group of the help', () => {
+test('every command belongs to a group in the help', () => {
   expect(read('help')).toMatchObject({ out: expect.not.stringContaining('Commands:') });
 });
 
@@ -54,7 +54,7 @@ test.each([
   expect(JSON.stringify(read(...argv))).not.toContain('S3cret');
 });
 
-describe('a mistake costs exit code 2 and one line', () => {
+describe('a usage error', () => {
   test.each([
     [['bogus'], /unknown command 'bogus'/],
     [['ls', 'zk1', '/'], /zooscope sh <connect> ls/],
@@ -73,14 +73,14 @@ describe('a mistake costs exit code 2 and one line', () => {
     [['serve', '--connect', ''], /at least one server/],
     [['serve', '--connect', 'a:99999'], /99999/],
     [['serve', '--connect', 'a:1/x//y'], /not a path/],
-  ])('%j', (argv, message) => {
+  ])('exits with code 2 and prints one line for %j', (argv, message) => {
     const result = read(...argv);
     expect(result).toMatchObject({ kind: 'end', exitCode: 2, out: '', err: expect.stringMatching(message) });
     expect((result as { err: string }).err).toMatch(/^zooscope: [^\n]+\n$/);
   });
 });
 
-describe('commands that look', () => {
+describe('the read-only query commands', () => {
   test.each([
     [['who', 'zk1', '/app/lock'], { verb: 'who', of: { path: '/app/lock' }, watches: false }],
     [
@@ -93,7 +93,7 @@ describe('commands that look', () => {
       ['sessions', '--connection', 'orders', '--further'],
       { verb: 'sessions', watches: false, everything: false, further: true },
     ],
-  ])('%j', (argv, task) => expect(readCommandLine(argv, '1')).toMatchObject({ kind: 'look', task }));
+  ])('parse %j', (argv, task) => expect(readCommandLine(argv, '1')).toMatchObject({ kind: 'look', task }));
 
   test.each([
     [['locks', 'zk1'], { path: null, rate: null }],
@@ -107,7 +107,7 @@ describe('commands that look', () => {
     [['sessions', 'zk1', '/a'], /too many arguments/],
     [['locks', 'zk1', 'a'], /'a': /],
     [['locks'], /missing required argument/],
-  ])('%j is refused', (argv, message) => {
+  ])('reject %j', (argv, message) => {
     const command = readCommandLine(argv, '1');
     expect(command).toMatchObject({ kind: 'end', exitCode: 2 });
     expect('err' in command && command.err).toMatch(message);

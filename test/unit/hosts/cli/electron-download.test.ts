@@ -1,4 +1,7 @@
-/** The download of Electron, with the real installer of the `electron` package and a mirror on the loopback address. */
+/**
+ * Tests the download of Electron, with the real installer of the `electron` package and a mirror on the loopback
+ * address.
+ */
 
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
@@ -31,7 +34,7 @@ beforeEach(() => {
   writeFileSync(join(directory, 'package.json'), '{"version":"45.0.0"}');
   const checksums = { [ARCHIVE_NAME]: createHash('sha256').update(ARCHIVE).digest('hex') };
   writeFileSync(join(directory, 'checksums.json'), JSON.stringify(checksums));
-  // A contributor's own mirror or proxy must not take the place of the test's mirror.
+  // A contributor's own mirror or proxy settings must not override the test's mirror.
   for (const name of Object.keys(process.env)) if (/electron|proxy/i.test(name)) vi.stubEnv(name, undefined);
   vi.stubEnv('electron_config_cache', join(directory, 'cache'));
 });

@@ -1,4 +1,4 @@
-/** What `open` does on machines of all kinds: nothing is really started here. */
+/** Tests the `open` command on different platforms, using a fake host system. */
 
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -49,7 +49,7 @@ function machineOf({
   };
 }
 
-describe('a display', () => {
+describe('hasDisplay', () => {
   test.each([
     ['linux', {}, false],
     ['linux', { DISPLAY: '' }, false],
@@ -57,7 +57,7 @@ describe('a display', () => {
     ['linux', { WAYLAND_DISPLAY: 'wayland-0' }, true],
     ['darwin', {}, true],
     ['win32', {}, true],
-  ])('on %s with %j: %s', (platform, env, expected) => {
+  ])('on %s with %j returns %s', (platform, env, expected) => {
     expect(hasDisplay({ platform, env })).toBe(expected);
   });
 });
@@ -98,7 +98,7 @@ describe('the desktop app', () => {
   const run = (machine: Machine, signal = new AbortController().signal): Promise<DesktopEnd> =>
     runDesktop({ machine, files, signal, tell: (line) => told.push(line) });
 
-  test('is given the file to look into, by its address', async () => {
+  test('receives the file to open as a file URL', async () => {
     installElectron();
     const machine = machineOf({});
     await runDesktop({
@@ -117,7 +117,7 @@ describe('the desktop app', () => {
     ['linux', 'ran'],
     ['darwin', 'ran'],
     ['win32', 'started'],
-  ] as const)('in a package on %s, passes the file to its own executable', async (platform, list) => {
+  ] as const)('passes the file to its own executable when packaged on %s', async (platform, list) => {
     const machine = machineOf({ platform });
     const end = await runDesktop({
       machine,
@@ -130,7 +130,7 @@ describe('the desktop app', () => {
     expect(machine[list]).toStrictEqual([[process.execPath, `${pathToFileURL(root).href}/of%20today`]]);
   });
 
-  test('runs where its program is', async () => {
+  test('runs with the installed Electron binary and returns its exit code', async () => {
     installElectron();
     const machine = machineOf({ ends: () => ({ code: 3 }) });
     expect(await run(machine)).toStrictEqual({ kind: 'ended', exitCode: 3 });
@@ -138,7 +138,7 @@ describe('the desktop app', () => {
     expect(told).toStrictEqual([]);
   });
 
-  test('fetches its program where that is not there, and says so', async () => {
+  test('downloads Electron if it is missing, and says so', async () => {
     touch(electronFile('install.js'));
     const machine = machineOf({
       ends(_command, [script]) {
@@ -154,7 +154,7 @@ describe('the desktop app', () => {
     ]);
   });
 
-  test('runs as an app also in a terminal of another Electron app, whose programs are plain Node', async () => {
+  test('starts as an app even if ELECTRON_RUN_AS_NODE is inherited from another Electron app', async () => {
     installElectron();
     rmSync(electronFile('dist/electron'));
     symlinkSync(process.execPath, electronFile('dist/electron'));
@@ -165,7 +165,7 @@ describe('the desktop app', () => {
     expect(end).toStrictEqual({ kind: 'ended', exitCode: 0 });
   });
 
-  test('fetches its program anew where only a part of it has come, or that of another version', async () => {
+  test('downloads Electron again if the installed version differs', async () => {
     installElectron();
     touch(electronFile('dist/version'), 'v44.0.0');
     touch(electronFile('install.js'));
@@ -206,21 +206,21 @@ describe('the desktop app', () => {
       { ends: () => ({ code: 69 }) },
       () => installElectron(),
     ],
-  ])('gives way %s', async (_when, what, plan, prepare) => {
+  ])('is reported as unavailable %s', async (_when, what, plan, prepare) => {
     prepare();
     const machine = machineOf(plan);
     expect(await run(machine)).toStrictEqual({ kind: 'missing', what });
     if (plan.env !== undefined) expect(machine.ran).toStrictEqual([]);
   });
 
-  test('is not fetched where that was forbidden', async () => {
+  test('is not downloaded if ELECTRON_SKIP_BINARY_DOWNLOAD is set', async () => {
     touch(electronFile('install.js'));
     const machine = machineOf({ env: { DISPLAY: ':0', ELECTRON_SKIP_BINARY_DOWNLOAD: '1' } });
     expect(await run(machine)).toMatchObject({ kind: 'missing' });
     expect(machine.ran).toStrictEqual([]);
   });
 
-  test('does not give way when it was ended on purpose', async () => {
+  test('is not reported as unavailable when it was stopped on purpose', async () => {
     installElectron();
     const abort = new AbortController();
     const machine = machineOf({
@@ -233,16 +233,16 @@ describe('the desktop app', () => {
   });
 });
 
-describe('the browser', () => {
+describe('openBrowser', () => {
   const url = 'http://127.0.0.1:1/?token=x';
 
-  test('is Chromium or Chrome as an app window', async () => {
+  test('prefers Chromium or Chrome as an app window', async () => {
     const machine = machineOf({ programs: ['google-chrome', 'xdg-open'] });
     expect(await openBrowser(machine, url)).toBe(true);
     expect(machine.started).toStrictEqual([['/bin/google-chrome', `--app=${url}`]]);
   });
 
-  test('is Edge on Windows, where each has it', async () => {
+  test('uses Edge on Windows', async () => {
     const edge = join('C:\\Program Files (x86)', 'Microsoft', 'Edge', 'Application', 'msedge.exe');
     const machine = machineOf({
       platform: 'win32',
@@ -253,7 +253,7 @@ describe('the browser', () => {
     expect(machine.started).toStrictEqual([[expect.stringContaining('msedge.exe'), `--app=${url}`]]);
   });
 
-  test('is the default one where there is neither', async () => {
+  test('falls back to the default browser', async () => {
     const machine = machineOf({ programs: ['xdg-open'] });
     expect(await openBrowser(machine, url)).toBe(true);
     expect(machine.started).toStrictEqual([['/bin/xdg-open', url]]);
@@ -265,7 +265,7 @@ describe('the browser', () => {
     expect(windows.started).toStrictEqual([['/bin/rundll32', 'url.dll,FileProtocolHandler', url]]);
   });
 
-  test('is nothing where nothing can be started', async () => {
+  test('returns false if no browser can be started', async () => {
     expect(await openBrowser(machineOf({}), url)).toBe(false);
     const machine = machineOf({ programs: ['chromium', 'xdg-open'], startable: false });
     expect(await openBrowser(machine, url)).toBe(false);

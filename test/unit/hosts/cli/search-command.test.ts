@@ -7,11 +7,11 @@ test.each([
     ['value "a ""b"" or c"', 'size >1kB', ''],
   ],
   [['value', 'two words', 'size > 5'], ['value "two words" size > 5']],
-])('find %j keeps text as text', (words, filters) => {
+])('find %j quotes literal text in the filter', (words, filters) => {
   expect(readCommandLine(['find', 'zk1', '/a', ...words], '0')).toMatchObject({ path: '/a', task: { filters } });
 });
 
-test('a saved connection stands in place of the connect string', () => {
+test('a saved connection replaces the connect string', () => {
   expect(readCommandLine(['du', '/a', '--connection', 'orders'], '0')).toMatchObject({
     path: '/a',
     at: { access: { connection: 'orders' } },

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { tellAddress, toldAddress } from '../../../../src/hosts/cli/served-address.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
 
-test('the address is told without its token, for as long as somebody serves there', async () => {
+test('the served address is published without its token while the serving process runs', async () => {
   const folder = temporaryDirectory();
   try {
     expect(await toldAddress(folder)).toBeNull();
@@ -12,7 +12,7 @@ test('the address is told without its token, for as long as somebody serves ther
     expect(await toldAddress(folder)).toBe('http://127.0.0.1:7181');
     await takeBack();
     expect(await toldAddress(folder)).toBeNull();
-    // Left behind by a process that was killed; no system gives such a number.
+    // Simulates a file left by a killed process. No operating system assigns this process id.
     writeFileSync(join(folder, 'address'), '2147483646 http://127.0.0.1:7181\n');
     expect(await toldAddress(folder)).toBeNull();
   } finally {

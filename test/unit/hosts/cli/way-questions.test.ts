@@ -1,4 +1,4 @@
-/** What ssh asks, at the terminal. */
+/** Tests how SSH prompts are shown at the terminal. */
 
 import { expect, test } from 'vitest';
 import type { Terminal } from '../../../../src/app/cli/terminal.ts';
@@ -38,7 +38,7 @@ function begin(): { readonly ask: AskPerson; readonly seen: string[]; readonly a
 }
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-test('passwords are hidden, a yes or no is not; one question waits for the other', async () => {
+test('a password prompt hides its input, a host key prompt does not, and prompts are shown one at a time', async () => {
   const { ask, seen, answer } = begin();
   const { signal } = new AbortController();
   const first = ask(question('password', { refused: true }), signal);
@@ -53,7 +53,7 @@ test('passwords are hidden, a yes or no is not; one question waits for the other
   expect(await second).toBeNull();
 });
 
-test('a question that is over makes way for the next; a notice needs no answer and holds nobody up', async () => {
+test('an aborted prompt lets the next one start, and a notice does not block other prompts', async () => {
   const { ask, seen, answer } = begin();
   const over = new AbortController();
   const notice = ask(question('notice'), over.signal);
@@ -72,7 +72,7 @@ test('a question that is over makes way for the next; a notice needs no answer a
   ]);
 });
 
-test('without a terminal nobody is there', () => {
+test('there is no prompter without a terminal', () => {
   const terminal: Terminal = {
     isTty: false,
     ask: () => Promise.resolve(null),

@@ -10,7 +10,7 @@ import {
 
 const SYSTEM = String.raw`C:\Program Files\WindowsPowerShell\Modules;C:\Windows\system32\WindowsPowerShell\v1.0\Modules`;
 
-test('PowerShell is recognised by the module folder of the user, only on Windows and unless overridden', () => {
+test('PowerShell is detected by the user\'s module folder, only on Windows and unless overridden', () => {
   const five = { PSModulePath: `C:\\Users\\a\\文档\\WindowsPowerShell\\Modules;${SYSTEM}` };
   const seven = { PSModulePath: `C:\\Users\\a\\Documents\\PowerShell\\Modules;${SYSTEM}` };
   const peers = [five, seven, { PSModulePath: SYSTEM }, { ...five, ZOOSCOPE_RAW_PIPES: '1' }];
@@ -36,7 +36,7 @@ async function pipe(text: string, kind: 'text' | 'value', peer: PipePeer | null)
   return warnings;
 }
 
-test('question marks from PowerShell 5.1 are refused in a row, and cause a warning alone', async () => {
+test('piped input from PowerShell 5.1 is rejected for consecutive question marks, and warned about for a single one', async () => {
   await expect(pipe('set /a ??\r\n', 'text', 'powershell5')).rejects.toThrow('Pass the file by name');
   expect(await pipe('set /a caf?\r\n', 'text', 'powershell5')).toEqual([expect.stringContaining('contains "?"')]);
   expect(await pipe('set /a 中??\r\n', 'text', 'powershell5')).toEqual([]);

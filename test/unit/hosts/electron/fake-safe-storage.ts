@@ -1,6 +1,6 @@
 /** A fake of Electron's safeStorage, for the platforms and key stores that the desktop tests cannot run. */
 
-/** It "encrypts" by reversing the text, so a test can tell that the plaintext was not stored. */
+/** This fake "encrypts" by reversing the text, so a test can check that the plaintext was not stored. */
 export class FakeSafeStorage {
   backend = 'gnome_libsecret';
   available = true;

@@ -1,4 +1,4 @@
-/** The IPC listener's checks against senders and navigations that the lock-down prevents in real Electron. */
+/** Tests the IPC server's checks against senders and navigations that the page lockdown prevents in real Electron. */
 
 import { EventEmitter } from 'node:events';
 import type { IpcMain } from 'electron';

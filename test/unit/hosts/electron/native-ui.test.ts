@@ -1,4 +1,4 @@
-/** The platform branches of the menu bar and the save dialog. */
+/** Tests the platform-specific behaviour of the menu bar and the save dialog. */
 
 import type { MenuItemConstructorOptions } from 'electron';
 import { describe, expect, test } from 'vitest';
@@ -14,7 +14,7 @@ test.each([
   { platform: 'linux', portal: 2, required: '', gtk4: false, asks: false },
   { platform: 'linux', portal: 3, required: '', gtk4: false, asks: true },
   { platform: 'linux', portal: 3, required: '4', gtk4: false, asks: false },
-])('the save dialog asks by itself: %o', async ({ platform, portal, required, gtk4, asks }) => {
+])('detects whether the system save dialog confirms an overwrite: %o', async ({ platform, portal, required, gtk4, asks }) => {
   const result = await systemConfirmsReplace({
     platform,
     requiredPortalVersion: required,
@@ -42,7 +42,7 @@ describe('the menu bar', () => {
     expect(build(platform, language).map(({ label }) => label)).toEqual(labels);
   });
 
-  test('on macOS, Select All goes to the page, or to a native dialog while no window has the focus', () => {
+  test('sends Select All on macOS to the page, or to a native dialog while no window has the focus', () => {
     const calls: string[] = [];
     const edit = build('darwin', 'en', calls)[1]?.submenu as MenuItemConstructorOptions[];
     const click = edit.at(-1)?.click as unknown as (item: object, window?: object) => void;

@@ -1,4 +1,7 @@
-/** The parts of the Electron host that take what they need: what pages may do, the scheme, secrets, the window's place. */
+/**
+ * Tests the Electron host's components with injected dependencies: page lockdown, the app scheme, secrets, window
+ * placement, menus and open requests.
+ */
 
 import { EventEmitter } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -27,8 +30,8 @@ beforeEach(() => {
 });
 afterEach(() => removeTemporaryDirectory(folder));
 
-describe('what is our page', () => {
-  test.each([START_URL, 'app://zooscope/', 'app://zooscope/index.html?a#b'])('%s is', (url) => {
+describe('isAppPageUrl', () => {
+  test.each([START_URL, 'app://zooscope/', 'app://zooscope/index.html?a#b'])('accepts %s', (url) => {
     expect(isOurPage(url)).toBe(true);
   });
   test.each([
@@ -40,12 +43,12 @@ describe('what is our page', () => {
     '',
     'app://zooscope.evil/',
     'app://zooscope:1/',
-  ])('%j is not', (url) => {
+  ])('rejects %j', (url) => {
     expect(isOurPage(url)).toBe(false);
   });
 });
 
-describe('the scheme', () => {
+describe('the app scheme', () => {
   const handler = async (): Promise<(request: Request) => Promise<Response>> => {
     const view = join(folder, 'view');
     mkdirSync(view);
@@ -54,7 +57,7 @@ describe('the scheme', () => {
     return appSchemeHandler(await listStaticFiles(view));
   };
 
-  test('serves the view with the security headers', async () => {
+  test('serves the renderer with the security headers', async () => {
     const answer = await (await handler())(new Request(START_URL));
     expect(answer.status).toBe(200);
     expect(await answer.text()).toBe('<title>view</title>');
@@ -67,19 +70,19 @@ describe('the scheme', () => {
     'app://zooscope/%2e%2e/secret.txt',
     'app://zooscope/missing',
     'app://other/index.html',
-  ])('serves nothing at %s', async (url) => {
+  ])('returns 404 for %s', async (url) => {
     const answer = await (await handler())(new Request(url));
     expect(answer.status).toBe(404);
     expect(answer.headers.get('content-security-policy')).toBe(CONTENT_SECURITY_POLICY);
   });
 
-  test('takes only reading', async () => {
+  test('rejects a POST request', async () => {
     expect((await (await handler())(new Request(START_URL, { method: 'POST' }))).status).toBe(404);
   });
 });
 
-// These are the cases that test/desktop/lock-down.test.ts cannot produce: other guards come first, or a browser would open.
-describe('pages', () => {
+// The desktop lockdown tests cannot produce these cases, because other guards act first or a real browser would open.
+describe('the page lockdown', () => {
   type OpenHandler = (details: { url: string }) => unknown;
   const openPage = (): { contents: EventEmitter; opened: string[]; openWindow: OpenHandler } => {
     const app = new EventEmitter();
@@ -98,14 +101,14 @@ describe('pages', () => {
     return preventDefault.mock.calls.length > 0;
   };
 
-  test.each(['will-navigate', 'will-redirect', 'will-frame-navigate'])('do not leave the app by %s', (name) => {
+  test.each(['will-navigate', 'will-redirect', 'will-frame-navigate'])('prevents leaving the app on %s', (name) => {
     for (const url of ['https://evil.example/', 'file:///etc/passwd', 'app://other/', 'javascript:alert(1)']) {
       expect(isPrevented(name, url), url).toBe(true);
     }
     expect(isPrevented(name, START_URL)).toBe(false);
   });
 
-  test('open no window; links of the list go to the browser', () => {
+  test('denies new windows, and opens allowlisted links in the browser', () => {
     const { openWindow, opened } = openPage();
     for (const url of [
       'https://zookeeper.apache.org/doc/',
@@ -119,7 +122,7 @@ describe('pages', () => {
     expect(opened).toStrictEqual(['https://zookeeper.apache.org/doc/']);
   });
 
-  test('embed no other page', () => {
+  test('prevents attaching a webview', () => {
     expect(isPrevented('will-attach-webview')).toBe(true);
   });
 
@@ -129,12 +132,12 @@ describe('pages', () => {
     'https://github.com:8443/',
     'https://evilgithub.com/',
     'not a url',
-  ])('do not get %j opened outside', (url) => {
+  ])('does not open %j externally', (url) => {
     expect(mayOpenOutside(url)).toBe(false);
   });
 });
 
-describe('passwords', () => {
+describe('stored passwords', () => {
   const stored = () => nodeStore(join(folder, 'secrets.json'));
   const options = (fake: FakeSafeStorage, platform: string) => ({
     safeStorage: fake as unknown as SafeStorage,
@@ -152,7 +155,7 @@ describe('passwords', () => {
       keychains: [safeStorageKeychain(options(fake, platform))],
       former: formerDesktopSecrets(options(fake, platform)),
     });
-  /** As releases up to 0.1.0 wrote them. */
+  /** Saves secrets in the format of releases up to 0.1.0. */
   const save = (secrets: Record<string, string>) =>
     stored().save({
       schema: 1,
@@ -164,7 +167,7 @@ describe('passwords', () => {
       ),
     });
 
-  test('of an earlier release open, and move over without loss', async () => {
+  test('from an earlier release are read and migrated without loss', async () => {
     await save({ a: 'swordfish', b: '密码' });
     expect(await vault(new FakeSafeStorage(), 'darwin').get('a')).toBe('swordfish');
     expect(await stored().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
@@ -174,7 +177,7 @@ describe('passwords', () => {
   });
 
   test.each(['basic_text', 'unknown'])(
-    'that Linux without a keychain only obfuscated (%s) open, and wait for a better place',
+    'that Linux only obfuscated (%s) are read, and migrated once secure storage is chosen',
     async (backend) => {
       await save({ a: 'x' });
       const fake = Object.assign(new FakeSafeStorage(), { backend });
@@ -189,14 +192,14 @@ describe('passwords', () => {
     },
   );
 
-  test('stay in memory where nothing can encrypt', async () => {
+  test('stay in memory when encryption is unavailable', async () => {
     const secrets = vault(Object.assign(new FakeSafeStorage(), { available: false }), 'darwin');
     await secrets.set('a', 'x');
     expect(await secrets.keeping.state()).toMatchObject({ kind: 'memory' });
     expect(await stored().load()).toStrictEqual({ kind: 'none' });
   });
 
-  test('that the keychain no longer opens stay where they are, and the others move', async () => {
+  test('that the keychain can no longer decrypt stay in the old file while the others migrate', async () => {
     await save({ b: 'y' });
     const { value } = (await stored().load()) as { value: { schema: 1; secrets: object } };
     const lost = Buffer.from('other').toString('base64');
@@ -206,7 +209,7 @@ describe('passwords', () => {
     expect(await stored().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: { a: lost } } });
   });
 
-  test('in a file that cannot be read are kept aside', async () => {
+  test('in an unreadable file are moved to a backup', async () => {
     writeFileSync(join(folder, 'secrets.json'), '{"schema":2}');
     const log = vi.fn();
     const former = formerDesktopSecrets({ ...options(new FakeSafeStorage(), 'darwin'), logger: { log } });
@@ -215,23 +218,23 @@ describe('passwords', () => {
   });
 });
 
-describe('the place of the window', () => {
+describe('the window placement', () => {
   const screens = [{ x: 0, y: 0, width: 1920, height: 1080 }];
   const bounds = { x: 100, y: 100, width: 900, height: 700 };
   const store = () => nodeStore(join(folder, 'window.json'));
 
-  test('is kept', async () => {
+  test('is saved and restored', async () => {
     await saveWindowPlace(store(), bounds, true);
     expect(await loadWindowPlace(store(), screens)).toStrictEqual({ bounds, maximized: true });
   });
 
-  test('is forgotten when no screen shows it', async () => {
+  test('is discarded when it is outside every screen', async () => {
     await saveWindowPlace(store(), { ...bounds, x: 5_000 }, false);
     expect(await loadWindowPlace(store(), screens)).toStrictEqual({ bounds: null, maximized: false });
   });
 
   test.each(['{"schema":1,"bounds":{"x":"1"}}', 'null', 'no json'])(
-    'is nobody’s trouble when it cannot be read: %s',
+    'falls back to the default when the file is invalid: %s',
     async (text) => {
       writeFileSync(join(folder, 'window.json'), text);
       expect(await loadWindowPlace(store(), screens)).toStrictEqual({ bounds: null, maximized: false });
@@ -244,7 +247,7 @@ describe('the menus', () => {
     items.flatMap((item) => [item, ...(Array.isArray(item.submenu) ? everyItem(item.submenu) : [])]);
 
   test.each(['darwin', 'linux', 'win32'])(
-    'of %s close no window, load no page anew, and are in the language of the app',
+    'on %s have no close or reload item, and use the app\'s language',
     (platform) => {
       const items = everyItem(
         menuTemplate({
@@ -255,7 +258,7 @@ describe('the menus', () => {
           sendNativeAction: () => undefined,
         }),
       );
-      // Those of Electron hold others, with English names and with keys of their own.
+      // Electron's built-in menu roles contain further items with English labels and their own shortcuts.
       const barred = ['close', 'reload', 'forceReload', 'appMenu', 'fileMenu', 'editMenu', 'viewMenu', 'windowMenu'];
       expect(items.filter(({ role }) => barred.includes(role ?? ''))).toStrictEqual([]);
       const english = items.filter(({ type, label }) => type !== 'separator' && !/\p{Script=Han}/u.test(label ?? ''));
@@ -263,7 +266,7 @@ describe('the menus', () => {
     },
   );
 
-  test('offer what the page can do, by its keys, which stay the page’s own', () => {
+  test('show the renderer\'s commands and shortcuts without registering the shortcuts', () => {
     const asked: string[] = [];
     const save = { command: 'save', label: 'Save & close', keys: 'Mod+Alt+ArrowLeft', enabled: false, chosen: null };
     const dark = { command: 'themeDark', label: 'Dark', keys: null, enabled: true, chosen: true };
@@ -292,8 +295,8 @@ describe('the menus', () => {
   });
 });
 
-describe('what reaches the app', () => {
-  test('are links and exports among its arguments', () => {
+describe('open requests', () => {
+  test('are parsed from links and export files in the arguments', () => {
     const args = [
       '/app/out/main/main.js',
       '--inspect=a.jsonl',
@@ -311,14 +314,14 @@ describe('what reaches the app', () => {
     ]);
   });
 
-  test('may be a file by its address, as a desktop gives it, whatever its name', () => {
+  test('accept a file URL with any file name', () => {
     expect(arrivalsIn(['file:///home/ann/of%20today.txt', 'file:///%zz.jsonl'], '/')).toStrictEqual([
       { kind: 'file', file: '/home/ann/of today.txt' },
       { kind: 'file', file: 'file:///%zz.jsonl' },
     ]);
   });
 
-  test('before there is a page is kept for it, and told in order', () => {
+  test('are queued until a page exists, and delivered in order', () => {
     const app = new EventEmitter();
     const prevented: string[] = [];
     const tell = (name: string, what: string): boolean =>
@@ -337,7 +340,7 @@ describe('what reaches the app', () => {
     expect(prevented).toHaveLength(3);
   });
 
-  test('is not shown again at the next start', () => {
+  test('are not repeated after a relaunch', () => {
     expect(argumentsAfter(['main.js', 'zk://old:1'], [{ kind: 'file', file: '/b.jsonl' }])).toStrictEqual([
       'main.js',
       '/b.jsonl',

@@ -1,4 +1,4 @@
-/** What the desktop shows of jobs outside of its window, its log file, and what it tells of itself for a report. */
+/** Tests the desktop's job indicators outside the window, its log file, and the details for a bug report. */
 
 import type { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -38,7 +38,7 @@ beforeEach(() => {
   system.told.length = system.shown.length = 0;
 });
 
-describe('a job', () => {
+describe('the job indicators', () => {
   const job = (over: Partial<TransferJob>): Jobs =>
     new Map([
       [
@@ -76,7 +76,7 @@ describe('a job', () => {
     };
   };
 
-  test('shows how far it is, keeps the machine awake but for pauses, and tells of its end where nobody looks', () => {
+  test('show progress, block sleep except during pauses, and notify at the end if the window is unfocused', () => {
     const told = signs(false)(
       job({}),
       job({ nodes: 5, nodesTotal: 10 }),
@@ -103,18 +103,18 @@ describe('a job', () => {
     ['somebody looks', true, { state: 'done', elapsedMs: 60_000 }],
     ['it was short', false, { state: 'done', elapsedMs: 900 }],
     ['a person cancelled it', false, { state: 'cancelled', elapsedMs: 60_000 }],
-  ])('tells nothing where %s', (_why, focused, end) => {
+  ])('show no notification when %s', (_why, focused, end) => {
     expect(signs(focused)(job({}), job(end))).toStrictEqual(['awake', 2, 'may sleep', -1]);
   });
 
-  test('that is a preview shows nothing', () => {
+  test('show nothing for a dry run', () => {
     expect(signs(false)(job({ dryRun: true }), job({ dryRun: true, state: 'done', elapsedMs: 60_000 }))).toStrictEqual(
       [],
     );
   });
 });
 
-describe('for a report', () => {
+describe('diagnostics', () => {
   let folder: string;
   beforeEach(() => {
     folder = temporaryDirectory();
@@ -124,7 +124,7 @@ describe('for a report', () => {
     removeTemporaryDirectory(folder);
   });
 
-  test('the log keeps its last lines and the file before it, with their times', () => {
+  test('the log file has timestamps and rotates to one old file', () => {
     const file = join(folder, 'logs', 'zooscope.log');
     const write = logFile(file, () => new Date(0), 40);
     for (const line of ['one\n', 'two\n', 'three\n']) write(line);
@@ -132,11 +132,11 @@ describe('for a report', () => {
     expect(readFileSync(file, 'utf8')).toBe('1970-01-01T00:00:00.000Z three\n');
   });
 
-  test('a disk that takes no log ends nothing', () => {
+  test('a log file that cannot be written causes no error', () => {
     expect(() => logFile(folder, () => new Date(0))('lost\n')).not.toThrow();
   });
 
-  test('the details name versions and the system, and nothing of the environment', () => {
+  test('the details list the versions and the system, but no environment values', () => {
     vi.stubEnv('ZOOSCOPE_PASSPHRASE', 'hush-hush');
     vi.stubEnv('APPIMAGE', '/home/ann/Zooscope.AppImage');
     const text = hostWindow({

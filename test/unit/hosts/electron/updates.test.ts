@@ -1,4 +1,4 @@
-/** When the desktop app looks for a newer version, what it says of it, and that nothing comes unasked. */
+/** Tests when the desktop app checks for updates, what it shows, and that it downloads nothing without consent. */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,7 +35,7 @@ afterEach(() => {
 
 const nameAddress = (): void => writeFileSync(join(resources, 'app-update.yml'), 'provider: generic\n');
 
-/** @param version the newest one, null where there is none newer */
+/** @param version The available version, or null if there is no update. */
 function updaterWith(version: string | null): Updater & { readonly calls: string[] } {
   const calls: string[] = [];
   return {
@@ -58,7 +58,7 @@ const offer = (load: () => Updater): Promise<void> =>
     logger: { log: (level, message) => void said.push(`${level}: ${message}`) },
   });
 
-test('a package without an address loads nothing and asks nobody', async () => {
+test('a package without an update URL loads no updater and shows no prompt', async () => {
   const load = vi.fn(() => updaterWith('9.0.0'));
   await offer(load);
   expect(load).not.toHaveBeenCalled();
@@ -68,7 +68,7 @@ test('a package without an address loads nothing and asks nobody', async () => {
 test.each([
   ['yes', 0, ['checked', 'fetched']],
   ['no', 1, ['checked']],
-])('a newer version is fetched after a person has agreed: %s', async (_answer, answer, calls) => {
+])('an update is downloaded only if the user agrees: %s', async (_answer, answer, calls) => {
   nameAddress();
   dialog.answer = answer;
   const updater = updaterWith('9.0.0');
@@ -81,20 +81,20 @@ test.each([
 test.each([
   ['win32', `${texts.updateText} ${texts.updateEndsServers}`],
   ['linux', texts.updateText],
-])('on %s it says what ends with an update', async (platform, detail) => {
+])('the update prompt on %s says what an update stops', async (platform, detail) => {
   nameAddress();
   vi.stubGlobal('process', Object.create(process, { platform: { value: platform } }) as unknown);
   await offer(() => updaterWith('9.0.0'));
   expect(dialog.asked).toMatchObject([{ detail }]);
 });
 
-test('nobody is asked where there is nothing newer', async () => {
+test('no prompt is shown when there is no update', async () => {
   nameAddress();
   await offer(() => updaterWith(null));
   expect(dialog.asked).toEqual([]);
 });
 
-test('what fails is said in the log', async () => {
+test('a failed update check is logged', async () => {
   nameAddress();
   await offer(() => ({ ...updaterWith(null), checkForUpdates: () => Promise.reject(new TypeError('no network')) }));
   expect(said).toEqual(['warn: no update: no network']);

@@ -1,4 +1,4 @@
-/** Local servers on this machine: their directories, their ports, their processes. A small script stands in for the server. */
+/** Tests the directories, ports and processes of local servers. A small script replaces the real server. */
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -20,14 +20,14 @@ beforeEach(() => {
 });
 afterEach(() => removeTemporaryDirectory(folder));
 
-/** What stands in for the server: listens on the port of its zoo.cfg. */
+/** A fake server that listens on the client port in its zoo.cfg. */
 const LISTENS = `
   const [file] = process.argv.slice(2);
   const port = Number(/clientPort=(\\d+)/.exec(require('node:fs').readFileSync(file, 'utf8'))[1]);
   require('node:net').createServer().listen(port, '127.0.0.1');
 `;
 
-/** In place of the guard: its work is tested with the built program. */
+/** A stub for the guard process. The real guard is tested with the built program. */
 const NO_GUARD = { command: process.execPath, args: ['-e', 'console.log("ready"); process.stdin.resume()'] };
 const HOW: LocalServerStart = { engine: 'embedded', zookeeper: null, stays: false, movesPort: true };
 const shape = (servers: number) => ({ servers, observers: 0, clientPort: null });
@@ -51,7 +51,7 @@ describe('local servers', () => {
     return own;
   };
 
-  test('are made with a zoo.cfg of their own', async () => {
+  test('are created with their own zoo.cfg', async () => {
     const own = servers();
     const { dir } = await own.create('abc', shape(1));
     expect(dir).toBe(join(folder, 'servers', 'abc'));
@@ -64,14 +64,14 @@ describe('local servers', () => {
     expect(config).toContain(`clientPort=${place?.clientPort}\n`);
   });
 
-  test('leave nothing behind when the disk refuses one of their files', async () => {
+  test('leave no files behind when creating one of them fails', async () => {
     const file = join(folder, 'file');
     writeFileSync(file, '');
     const parts = { command: process.execPath, entry: file, guard: NO_GUARD, guardDirectory: folder };
     await expect(localServers({ ...parts, directory: file }).create('abc', shape(3))).rejects.toMatchObject({
       code: 'FileFailed',
     });
-    // The directory's own path can be had, and those below it are too long for the system.
+    // This path is valid, but the paths inside it exceed the system's length limit.
     let deep = folder;
     while (deep.length < 4_080) deep = join(deep, 'd'.repeat(Math.max(1, Math.min(200, 4_079 - deep.length))));
     mkdirSync(deep, { recursive: true });
@@ -82,7 +82,7 @@ describe('local servers', () => {
     expect(readdirSync(deep)).toStrictEqual([]);
   });
 
-  test('three know each other, each by its myid, on loopback, and answer every four-letter word', async () => {
+  test('in an ensemble share one member list on loopback, have their own myid, and allow all four-letter commands', async () => {
     const own = servers();
     const { dir } = await own.create('abc', shape(3));
     const configs = [1, 2, 3].map((id) => readFileSync(join(dir, `server-${id}`, 'zoo.cfg'), 'utf8'));
@@ -104,11 +104,11 @@ describe('local servers', () => {
     expect(new Set([...ports, ...(members[0]?.join().match(/\d{5}/g) ?? [])].map(String)).size).toBe(9);
   });
 
-  test.each(['', '..', 'a/b', 'a.b'])('are not made under the id %j', async (labId) => {
+  test.each(['', '..', 'a/b', 'a.b'])('are not created with the invalid id %j', async (labId) => {
     await expect(servers().create(labId, shape(1))).rejects.toMatchObject({ code: 'BadLabId' });
   });
 
-  test('start on the port of their file, stop, and are killed', async () => {
+  test('start on their configured port, and can be stopped or killed', async () => {
     const own = servers();
     const { dir } = await own.create('abc', shape(3));
     const places = await own.read(dir);
@@ -125,7 +125,7 @@ describe('local servers', () => {
     });
   });
 
-  test('start on another client port when theirs is taken, and keep it; a port for the others is not moved', async () => {
+  test('move to a free client port and save it, but fail if the election port is in use', async () => {
     const own = servers();
     const { dir } = await own.create('abc', shape(3));
     const file = join(dir, 'server-2', 'zoo.cfg');
@@ -146,7 +146,7 @@ describe('local servers', () => {
     }
   });
 
-  test('of an earlier release start from the directory itself', async () => {
+  test('start from the flat directory layout of an earlier release', async () => {
     const dir = join(folder, 'servers', 'old');
     mkdirSync(join(dir, 'data'), { recursive: true });
     const port = await freePort();
@@ -159,7 +159,7 @@ describe('local servers', () => {
     expect(readdirSync(dir)).toContain('server.log');
   });
 
-  test('do not start while another program runs the same directory', async () => {
+  test('do not start while another program uses the same directory', async () => {
     const own = servers();
     const { dir } = await own.create('abc', shape(3));
     const lock = await takeInstanceLock(join(dir, '.guard'));
@@ -174,7 +174,7 @@ describe('local servers', () => {
     await free?.release();
   });
 
-  test('are removed with all they have; nothing else ever is', async () => {
+  test('are removed with all their files, and other directories are never removed', async () => {
     const own = servers();
     const { dir } = await own.create('abc', shape(3));
     const server = await own.start(dir, 1, HOW, () => undefined);
@@ -194,7 +194,7 @@ describe('local servers', () => {
     await own.remove(dir);
   });
 
-  test('say why they do not start', async () => {
+  test('report why they failed to start', async () => {
     const own = servers('console.error("zooscope: the data directory is damaged"); process.exit(2)');
     const { dir } = await own.create('abc', shape(1));
     await expect(own.start(dir, 1, HOW, () => undefined)).rejects.toMatchObject({

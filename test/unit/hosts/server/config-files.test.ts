@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-/** @returns what zoo.cfg says after a reconfiguration came into force */
+/** Applies a reconfiguration and returns the properties of the rewritten zoo.cfg. */
 function keysAfter(before: string, members: string, sid: bigint): ReadonlyMap<string, string> {
   const file = join(directory, 'zoo.cfg');
   writeFileSync(file, before);
@@ -24,7 +24,7 @@ function keysAfter(before: string, members: string, sid: bigint): ReadonlyMap<st
   return parseProperties(readFileSync(file, 'utf8'));
 }
 
-test('what is proposed is kept beside zoo.cfg until it is in force or given up', () => {
+test('a proposed configuration is stored next to zoo.cfg until it is activated or discarded', () => {
   const file = join(directory, 'zoo.cfg');
   writeFileSync(file, 'dataDir=/d\n');
   const files = configFilesOf(file, 1n, silentLogger);
@@ -38,10 +38,10 @@ test('what is proposed is kept beside zoo.cfg until it is in force or given up',
   }
 });
 
-describe('zoo.cfg, when a reconfiguration is in force', () => {
+describe('zoo.cfg after a reconfiguration', () => {
   const members = 'server.1=a:1:2:participant\nserver.2=b:1:2:participant\nserver.12=c:1:2:observer;0.0.0.0:7';
 
-  test('leads to the dynamic file from wherever the server is started', () => {
+  test('refers to the dynamic file by its absolute path', () => {
     const keys = keysAfter(
       'dataDir=/d\nclientPort=5\nserver.1=a:1:2\nserver.2=b:1:2\npeerType=participant\n',
       members,
@@ -52,11 +52,11 @@ describe('zoo.cfg, when a reconfiguration is in force', () => {
     expect([...keys.keys()].sort()).toEqual(['clientPort', 'dataDir', 'dynamicConfigFile']);
   });
 
-  test('keeps the client port of a server whose own line has none, though others have', () => {
+  test('keeps clientPort if the server\'s own line has no client port', () => {
     expect(keysAfter('dataDir=/d\nclientPort=5\nclientPortAddress=::1\n', members, 2n).get('clientPort')).toBe('5');
   });
 
-  test('leaves each of the ports to the own line where it has it', () => {
+  test('drops each port that the server\'s own line defines', () => {
     const both = 'dataDir=/d\nclientPort=5\nsecureClientPort=6\nsecureClientPortAddress=::1\n';
     const kept = (clients: string): string =>
       [...keysAfter(both, `server.1=a:1:2:participant${clients}`, 1n).keys()].filter((key) => /port/i.test(key)).join();
@@ -68,7 +68,7 @@ describe('zoo.cfg, when a reconfiguration is in force', () => {
     ]);
   });
 
-  test('leaves the client port to the own line where it has one', () => {
+  test('drops clientPort and clientPortAddress if the server\'s own line has a client port', () => {
     expect([...keysAfter('dataDir=/d\nclientPort 7\nclientPortAddress=::1\n', members, 12n).keys()].sort()).toEqual([
       'dataDir',
       'dynamicConfigFile',

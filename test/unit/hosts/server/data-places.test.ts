@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** A data directory that a server has left. */
+/** Creates a data directory that contains a snapshot. */
 function plant(name: string): string {
   const directory = join(folder, name);
   mkdirSync(join(directory, 'version-2'), { recursive: true });
@@ -19,7 +19,7 @@ function plant(name: string): string {
   return directory;
 }
 
-/** Where the data are taken from, and what is said about it. */
+/** Returns the directories that the server would use, and the logged messages. */
 async function settled(lines: string): Promise<{ dataDir: string; dataLogDir: string; said: readonly string[] }> {
   const text = `clientPort=1\n${lines}`;
   const said: string[] = [];
@@ -29,15 +29,15 @@ async function settled(lines: string): Promise<{ dataDir: string; dataLogDir: st
   return { dataDir, dataLogDir, said };
 }
 
-describe('a dataDir with letters beyond ASCII', () => {
-  test("is the one in which Apache's server has its data", async () => {
+describe('a dataDir with non-ASCII characters', () => {
+  test('resolves to the Latin-1 spelling if Apache\'s server has stored its data there', async () => {
     const theirs = plant('zoÃ«');
     const { dataDir, dataLogDir, said } = await settled(`dataDir=${join(folder, 'zoë')}`);
     expect([dataDir, dataLogDir]).toEqual([theirs, theirs]);
     expect(said).toEqual([expect.stringContaining(`Its data in ${theirs} are used`)]);
   });
 
-  test('is the one that it names where that has data, and the others are named', async () => {
+  test('resolves to the UTF-8 spelling if that has data, and logs the other spelling', async () => {
     const own = plant('zoë');
     expect(await settled(`dataDir=${own}`)).toMatchObject({
       dataDir: own,
@@ -50,12 +50,12 @@ describe('a dataDir with letters beyond ASCII', () => {
     });
   });
 
-  test('means one place to both servers where it is escaped', async () => {
+  test('is unambiguous when it uses Unicode escapes', async () => {
     const own = plant('zoë');
     expect(await settled(`dataDir=${join(folder, 'zo\\u00eb')}`)).toMatchObject({ dataDir: own, said: [] });
   });
 
-  test('has its logs where they are', async () => {
+  test('has the same fallback for dataLogDir', async () => {
     const data = plant('data');
     const logs = plant('lÃ¶g');
     expect(await settled(`dataDir=${data}\ndataLogDir=${join(folder, 'lög')}`)).toMatchObject({

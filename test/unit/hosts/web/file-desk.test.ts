@@ -1,4 +1,4 @@
-/** Files that a browser brings to the folder for exports, and takes from there. */
+/** Tests browser uploads to, and downloads from, the exports folder. */
 
 import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -58,12 +58,12 @@ async function post(
 const download = (code: string, headers: Record<string, string> = { cookie }): Promise<Response> =>
   fetch(`${host.origin}/files?code=${code}`, { headers });
 
-describe('a file that is brought', () => {
-  test.skipIf(process.platform === 'win32')('can be read by its owner alone', async () => {
+describe('an uploaded file', () => {
+  test.skipIf(process.platform === 'win32')('is readable only by its owner', async () => {
     expect(statSync((await post({ name: 'a.jsonl' }, 'one')).text).mode & 0o777).toBe(0o600);
   });
 
-  test('lies in the folder under its name, or the next free one, and replaces nothing', async () => {
+  test('is stored under its name or the next free one, and never overwrites a file', async () => {
     const first = join(exports, '配置 a.jsonl.gz');
     expect(await post({ name: '配置 a.jsonl.gz' }, 'one')).toStrictEqual({ status: 200, text: first });
     expect((await post({ name: '配置 a.jsonl.gz' }, 'two')).text).toBe(join(exports, '配置 a-2.jsonl.gz'));
@@ -71,7 +71,7 @@ describe('a file that is brought', () => {
     expect(readdirSync(exports).sort()).toStrictEqual(['配置 a-2.jsonl.gz', '配置 a.jsonl.gz']);
   });
 
-  test('never leaves the folder, whatever it is called', async () => {
+  test('stays inside the folder, whatever its name', async () => {
     for (const [name, kept] of [
       ['../../up.jsonl', 'up.jsonl'],
       ['C:\\Users\\a\\b.txt', 'b.txt'],
@@ -83,7 +83,7 @@ describe('a file that is brought', () => {
     }
   });
 
-  test('is refused without the key of the page, and with no folder to put it in', async () => {
+  test('is rejected without the page\'s key, or if the folder cannot be created', async () => {
     expect((await post({ name: 'a' }, 'x', '')).status).toBe(401);
     writeFileSync(exports, 'a file in its place');
     expect(await post({ name: 'a.jsonl' }, 'x')).toMatchObject({
@@ -92,7 +92,7 @@ describe('a file that is brought', () => {
     });
   });
 
-  test('that does not arrive whole leaves nothing', async () => {
+  test('is deleted if the upload is incomplete', async () => {
     const head = [
       'POST /files?name=half.jsonl HTTP/1.1',
       `host: 127.0.0.1:${host.port}`,
@@ -109,7 +109,7 @@ describe('a file that is brought', () => {
   });
 });
 
-describe('a file that is taken', () => {
+describe('a download', () => {
   beforeEach(() => {
     mkdirSync(exports);
     writeFileSync(join(exports, "it's 节点.jsonl"), 'whole');
@@ -117,7 +117,7 @@ describe('a file that is taken', () => {
     symlinkSync(join(folder, 'secret'), join(exports, 'link.jsonl'));
   });
 
-  test('comes once for each code, as a download with its name', async () => {
+  test('works once per code, as an attachment with the file\'s name', async () => {
     const { text: code } = await post({ take: join(exports, "it's 节点.jsonl") });
     expect((await download(code, {})).status).toBe(401);
     const answer = await download(code);
@@ -128,7 +128,7 @@ describe('a file that is taken', () => {
     expect((await download(code)).status).toBe(404);
   });
 
-  test('is one of the folder, also behind a link', async () => {
+  test('is refused for anything but a file inside the folder, even through a symlink', async () => {
     for (const file of [
       join(folder, 'secret'),
       join(exports, '..', 'secret'),

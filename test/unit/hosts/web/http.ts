@@ -1,4 +1,4 @@
-/** Requests as they are, with any header and any path, which fetch would correct. */
+/** Sends HTTP requests with arbitrary headers and paths, which fetch would normalize. */
 
 import { request, type IncomingHttpHeaders } from 'node:http';
 import { connect } from 'node:net';
@@ -16,7 +16,10 @@ export interface Ask {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** One request to 127.0.0.1; the Host header is right unless given. Also takes the answer to a refused upgrade. */
+/**
+ * Sends one request to 127.0.0.1, with a correct Host header unless one is given. It also returns the response to an
+ * upgrade request.
+ */
 export function ask({ port, path = '/', method = 'GET', headers = {} }: Ask): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const call = request({ host: '127.0.0.1', port, path, method, headers: { host: `127.0.0.1:${port}`, ...headers } });
@@ -36,7 +39,7 @@ export function ask({ port, path = '/', method = 'GET', headers = {} }: Ask): Pr
   });
 }
 
-/** Asks for an upgrade to a WebSocket. */
+/** Requests an upgrade to a WebSocket. */
 export function askUpgrade(ofAsk: Ask): Promise<Answer> {
   const headers = {
     connection: 'Upgrade',
@@ -48,7 +51,7 @@ export function askUpgrade(ofAsk: Ask): Promise<Answer> {
   return ask({ ...ofAsk, headers });
 }
 
-/** Sends bytes that may be no HTTP at all. @returns what came back */
+/** Sends text that does not have to be valid HTTP, and returns everything that the server sends back. */
 export function askRaw(port: number, text: string): Promise<string> {
   return new Promise((resolve, reject) => {
     let answer = '';

@@ -1,4 +1,4 @@
-/** Who gets in at the web host and who does not, and what every answer carries. */
+/** Tests the web host's access control and the headers of its responses. */
 
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -41,11 +41,11 @@ afterEach(async () => {
 const get = (path: string, headers: Record<string, string> = {}): Promise<Answer> =>
   ask({ port: host.port, path, headers: { cookie, ...headers } });
 
-/** What a page's WebSocket says of its key. */
+/** Returns the header in which a page's WebSocket presents its key. */
 const offer = (of: string): Record<string, string> => ({ 'sec-websocket-protocol': socketProtocols(of).join(', ') });
 
-describe('going in', () => {
-  test('exchanges the token for a cookie and a code that is good for the key once', async () => {
+describe('logging in to the web host', () => {
+  test('exchanges the token for a cookie and a one-time code for the key', async () => {
     const { status, headers } = await ask({ port: host.port, path: `/?${host.url.split('?')[1]}` });
     expect(status).toBe(303);
     expect(headers.location).toMatch(/^\/#entry=[\w-]{43}$/);
@@ -61,7 +61,7 @@ describe('going in', () => {
     expect(set).not.toContain(token);
   });
 
-  test('lets a ticket in once, and keeps only so many', async () => {
+  test('accepts each ticket once, and discards the oldest tickets', async () => {
     const status = async (url: string): Promise<number> =>
       (await ask({ port: host.port, path: `/?${url.split('?')[1]}` })).status;
     const first = host.ticketUrl();
@@ -75,7 +75,7 @@ describe('going in', () => {
     expect(await status(rest[0] as string)).toBe(303);
   });
 
-  test('lets no ticket in that is too old', async () => {
+  test('rejects an expired ticket', async () => {
     const url = host.ticketUrl();
     const now = Date.now();
     vi.spyOn(Date, 'now').mockReturnValue(now + 121_000);
@@ -86,7 +86,7 @@ describe('going in', () => {
     }
   });
 
-  test('serves the view to who has the cookie', async () => {
+  test('serves the UI to a client with the cookie', async () => {
     expect(await get('/')).toMatchObject({ status: 200, body: expect.stringContaining('the view') });
   });
 
@@ -100,7 +100,7 @@ describe('going in', () => {
     ['for a file without a cookie', '/assets/index-Ab3_d9Xk.js', {}],
     ['for the session without a cookie', '/session', {}],
     ['with the token at another path', '/index.html?TOKEN', {}],
-  ])('answers 401 %s, and says how to get in', async (_what, path, headers: Record<string, string>) => {
+  ])('fails with 401 and instructions %s', async (_what, path, headers: Record<string, string>) => {
     const named = Object.fromEntries(
       Object.entries(headers).map(([name, value]) => [name, value.replace('PORT', String(host.port))]),
     );
@@ -112,16 +112,16 @@ describe('going in', () => {
     expect(answer.headers['set-cookie']).toBeUndefined();
   });
 
-  test('does not take the token for the cookie', async () => {
+  test('does not accept the token as the cookie', async () => {
     const token = new URL(host.url).searchParams.get('token') ?? '';
     expect(await get('/', { cookie: `zooscope-${host.port}=${token}` })).toMatchObject({ status: 401 });
   });
 
-  test('does not choose between two cookies of its name', async () => {
+  test('fails if the cookie is sent twice', async () => {
     expect(await get('/', { cookie: `zooscope-${host.port}=x; ${cookie}` })).toMatchObject({ status: 401 });
   });
 
-  test('tells a page whether its session is still known', async () => {
+  test('lets a page check whether its session is still valid', async () => {
     expect(await get('/session', { authorization: bearer(key) })).toMatchObject({ status: 204 });
     expect(await get('/session', { authorization: bearer('x') })).toMatchObject({ status: 401 });
     expect(await ask({ port: host.port, path: '/session', headers: { authorization: bearer(key) } })).toMatchObject({
@@ -130,7 +130,7 @@ describe('going in', () => {
   });
 });
 
-describe('other sites', () => {
+describe('cross-site protection', () => {
   test.each([
     'evil.example',
     'evil.example:PORT',
@@ -140,7 +140,7 @@ describe('other sites', () => {
     '127.0.0.2:PORT',
     '[::1]:PORT',
     'a b',
-  ])('refuses the Host %j, with a cookie and with the token', async (name) => {
+  ])('rejects the Host %j, even with the cookie or the token', async (name) => {
     const header = name.replace('PORT', String(host.port));
     expect(await get('/', { host: header })).toMatchObject({ status: 403 });
     const token = await ask({ port: host.port, path: `/?${host.url.split('?')[1]}`, headers: { host: header } });
@@ -148,18 +148,18 @@ describe('other sites', () => {
     expect(token.headers['set-cookie']).toBeUndefined();
   });
 
-  test('says whether the name or the port is another, as behind a proxy or a tunnel', async () => {
+  test('explains a wrong host name as a proxy, and a wrong port as a tunnel', async () => {
     expect((await get('/', { host: 'tools.example' })).body).toContain('does not work behind a reverse proxy');
     expect((await get('/', { host: 'localhost:1' })).body).toContain('the same port at both ends');
   });
 
-  test('takes localhost for 127.0.0.1', async () => {
+  test('accepts localhost for 127.0.0.1', async () => {
     expect(await get('/', { host: `localhost:${host.port}` })).toMatchObject({ status: 200 });
     expect(await get('/', { host: `LOCALHOST:${host.port}` })).toMatchObject({ status: 200 });
   });
 
   test.each(['http://evil.example', 'null', 'https://127.0.0.1:PORT', 'http://127.0.0.1:1', 'http://localhost:PORT'])(
-    'refuses the Origin %j',
+    'rejects the Origin %j',
     async (origin) => {
       const header = origin.replace('PORT', String(host.port));
       expect(await get('/', { origin: header })).toMatchObject({ status: 403 });
@@ -168,8 +168,8 @@ describe('other sites', () => {
     },
   );
 
-  test('gives nothing for the cookie alone, which browsers send to every port of the host', async () => {
-    // Whoever listens on another port can say anything that our own page says, but for the key.
+  test('grants no API access with the cookie alone, because browsers send it to every port of the host', async () => {
+    // A server on another port can send everything that our own page sends, except the key.
     const { origin, port } = host;
     const token = new URL(host.url).searchParams.get('token') ?? '';
     const stolen = cookie.split('=')[1] ?? '';
@@ -200,7 +200,7 @@ describe('other sites', () => {
     expect(door.commands).toStrictEqual([]);
   });
 
-  test('opens a socket only to its own page with the cookie and the key', async () => {
+  test('opens a socket only for the app\'s origin with the cookie and the key', async () => {
     const { origin, port } = host;
     const status = async (path: string, headers: Record<string, string>): Promise<number> =>
       (await askUpgrade({ port, path, headers })).status;
@@ -215,7 +215,7 @@ describe('other sites', () => {
   });
 });
 
-describe('what answers carry', () => {
+describe('web host responses', () => {
   const expectHeaders = ({ headers }: Answer): void => {
     expect(headers).toMatchObject({
       'content-security-policy': CONTENT_SECURITY_POLICY,
@@ -224,7 +224,7 @@ describe('what answers carry', () => {
     });
   };
 
-  test('the security headers, whatever the answer is', async () => {
+  test('always carry the security headers', async () => {
     const { port, origin } = host;
     const answers = await Promise.all([
       get('/'),
@@ -255,19 +255,19 @@ describe('what answers carry', () => {
     }
   });
 
-  test('scripts from the app alone, in the policy', () => {
+  test('have a content security policy that allows only the app\'s scripts', () => {
     expect(CONTENT_SECURITY_POLICY).toContain("script-src 'self';");
     expect(CONTENT_SECURITY_POLICY).toContain("frame-ancestors 'none'");
     expect(CONTENT_SECURITY_POLICY).not.toContain('unsafe-eval');
   });
 
-  test('pages are never kept, files with a hash in their name for ever', async () => {
+  test('disable caching, except for files with a hash in their name', async () => {
     expect((await get('/')).headers['cache-control']).toBe('no-store');
     expect((await get('/icon.svg')).headers['cache-control']).toBe('no-store');
     expect((await get('/assets/index-Ab3_d9Xk.js')).headers['cache-control']).toContain('immutable');
   });
 
-  test('nothing but reading is taken', async () => {
+  test('are 405 for methods other than GET and HEAD', async () => {
     for (const method of ['POST', 'PUT', 'DELETE', 'OPTIONS']) {
       expect(await ask({ port: host.port, method, headers: { cookie } })).toMatchObject({ status: 405 });
     }
@@ -292,13 +292,13 @@ test.each([
   '/%00',
   '/index.html%00.txt',
   '/%',
-])('leads nowhere outside of the view: %s', async (path) => {
+])('a path outside the UI files returns 404: %s', async (path) => {
   const answer = await get(path);
   expect(answer.status).toBe(404);
   expect(answer.body).not.toContain('outside');
 });
 
-describe('sockets', () => {
+describe('the WebSocket endpoint', () => {
   const socket = async (): Promise<WebSocket> => {
     const own = new WebSocket(`${host.origin.replace('http', 'ws')}/socket`, socketProtocols(key), {
       origin: host.origin,
@@ -315,7 +315,7 @@ describe('sockets', () => {
     ['half a value', Buffer.from([0x92, 0x01]), 1008],
     ['nesting without end', Buffer.alloc(10_000, 0x91), 1008],
     ['more than a view may send', Buffer.alloc(VIEW_FRAME_BYTES_MAX + 1), 1009],
-  ])('closes the one that sends %s, and serves the others', async (_what, data, code) => {
+  ])('closes a socket that sends %s, and keeps the others open', async (_what, data, code) => {
     const bad = await socket();
     const good = await socket();
     const closed = closeOf(bad);
@@ -325,14 +325,14 @@ describe('sockets', () => {
     good.terminate();
   });
 
-  test('says goodbye when the host ends', async () => {
+  test('closes sockets with code 1001 when the host stops', async () => {
     const own = await socket();
     const closed = closeOf(own);
     await host.close();
     expect(await closed).toBe(1001);
   });
 
-  describe('of views that do not read', () => {
+  describe('with a client that does not read', () => {
     const limits = { pauseBytes: 64 * 1024, eventBytesMax: 4 * 1024 * 1024, silentMs: 60_000 };
     const MEGA = 16 * 1024 * 1024;
     const callFrame = (n: number): Uint8Array =>
@@ -357,7 +357,7 @@ describe('sockets', () => {
     });
     afterEach(() => own.terminate());
 
-    test('reads no more calls until the answers are gone', async () => {
+    test('reads no further calls until the replies are consumed', async () => {
       let received = 0;
       own.on('message', (data: Buffer) => {
         received += data.length;
@@ -365,7 +365,7 @@ describe('sockets', () => {
       own.send(callFrame(1));
       await vi.waitFor(() => expect(slowDoor.commands).toHaveLength(1));
       for (let n = 2; n <= 6; n++) own.send(callFrame(n));
-      // Another view is answered meanwhile; by then the calls of this one would have been read.
+      // Another client completes several calls meanwhile. By then, the paused client's calls would have been read.
       const other = await socket();
       for (let n = 1; n <= 3; n++) {
         const answer = new Promise((resolve) => other.once('message', resolve));
@@ -378,7 +378,7 @@ describe('sockets', () => {
       await vi.waitFor(() => expect(received).toBeGreaterThan(6 * MEGA), { timeout: 15_000 });
     });
 
-    test('cuts off one that lets events pile up', async () => {
+    test('closes the socket when unread events pile up', async () => {
       const closed = closeOf(own);
       own.send(callFrame(1));
       await vi.waitFor(() => expect(slowDoor.commands).toHaveLength(1));
@@ -389,7 +389,7 @@ describe('sockets', () => {
   });
 });
 
-test('says what is wrong when the port is taken or the view is not built', async () => {
+test('startWebHost fails with the error code when the port is in use or the UI is not built', async () => {
   const options = { openDoor: door.open, folder: join(folder, 'view'), host: '127.0.0.1', logger: silentLogger };
   await expect(startWebHost({ ...options, port: host.port })).rejects.toMatchObject({ code: 'EADDRINUSE' });
   await expect(startWebHost({ ...options, port: 0, folder: join(folder, 'none') })).rejects.toMatchObject({

@@ -1,4 +1,4 @@
-/** What the readers of connection files have in common. Must hold: no note repeats what may be a password. */
+/** Shared helpers for the readers of connection files. A note must never quote a value that could be a password. */
 
 import type { BaseIssue } from 'valibot';
 import { getDotPath } from 'valibot';
@@ -6,19 +6,19 @@ import type { ProfileDraft } from '../../../contract/connections.ts';
 import { takesNoCredentials } from '../../../../core/model/acl.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
 
-/** A connection as a file has it: not checked yet. */
+/** A connection as it was read from a file, before validation. */
 export interface Found {
-  /** Empty: it is called after its servers. */
+  /** If empty, the connection is named after its connect string. */
   readonly name: string;
-  /** Null: it cannot be read, and a note says why. */
+  /** Null if the entry cannot be read. `notes` then gives the reason. */
   readonly settings: (Partial<ProfileDraft> & Pick<ProfileDraft, 'connectString'>) | null;
   readonly notes: readonly string[];
 }
 
-/** Of a file as a whole. */
+/** Creates the error for a connection file that cannot be used at all. */
 export const badFile = (message: string): UsageError => new UsageError('BadConnectionFile', message);
 
-/** Names the field and any fixed choices, but not its value. */
+/** Describes a validation issue. The text names the field and its allowed values, but never the actual value. */
 export function issueNote(issue: BaseIssue<unknown>): string {
   const name = getDotPath(issue) ?? 'as a whole';
   if (issue.type !== 'picklist') return `the setting ${name} is missing or cannot be used`;
@@ -27,17 +27,20 @@ export function issueNote(issue: BaseIssue<unknown>): string {
   return `the setting ${name} must be one of: ${choices}`;
 }
 
-/** A member of what may be an object. */
+/** Returns a property of a value, or undefined if the value is not an object. */
 export const memberOf = (value: unknown, name: string): unknown =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[name] : undefined;
 
-/** A member that is a text; else an empty one. */
+/** Returns a property if it is a string, and otherwise an empty string. */
 export function textOf(value: unknown, name: string): string {
   const member = memberOf(value, name);
   return typeof member === 'string' ? member : '';
 }
 
-/** The arguments of `addauth` as credentials; none, and a note, where they are not whole or would end the session. */
+/**
+ * Converts the arguments of `addauth` to credentials. If they are incomplete or the server would close the session over
+ * them, adds a note and returns none.
+ */
 export function authOf(written: string, data: string, notes: string[]): ProfileDraft['auth'] {
   const scheme = /^\W*digest\W*$/i.test(written) ? 'digest' : written;
   const colon = data.indexOf(':');
@@ -52,7 +55,9 @@ export function authOf(written: string, data: string, notes: string[]): ProfileD
   return [];
 }
 
-/** Other tools take any timeout, and leave it to the servers to bound it. */
+/**
+ * Clamps imported timeouts to the ranges that profiles allow. Other tools accept any value and let the server limit it.
+ */
 export function timeoutsOf(session: unknown, connect: unknown): Partial<ProfileDraft> {
   const within = (value: unknown, min: number, max: number): number =>
     Math.min(max, Math.max(min, Math.round(Number(value))));

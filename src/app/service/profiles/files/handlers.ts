@@ -1,4 +1,7 @@
-/** The handlers of `connectionFiles.*`. Must hold: the passwords of a file go to where secrets are kept, and never to a view. */
+/**
+ * Handles the `connectionFiles.*` calls. Passwords from an imported file go to the secret store and are never sent to
+ * the UI.
+ */
 
 import type { connectionFileCommands, ImportPreview, ImportSource } from '../../../contract/connection-files.ts';
 import type { HomeFolder } from '../../access-ports.ts';
@@ -9,7 +12,7 @@ import { draftsToSave, planImport, withoutSecrets } from './import-plan.ts';
 import { installedFiles } from './installed.ts';
 import { writeTeamFile } from './team-file.ts';
 
-/** Nothing is kept between a preview and its import: the file is read again. */
+/** Creates the handlers. They hold no state between a preview and its import, so the import reads the file again. */
 export function connectionFileHandlers(
   profiles: ProfilesService,
   home: HomeFolder | undefined,

@@ -1,6 +1,6 @@
 /**
- * What an import would do. In: a file of any of the tools, told by what it holds, and the saved connections. Must hold:
- * none that is saved changes; a second import of the same file adds nothing; one bad entry spoils no other.
+ * Plans the import of a connection file, whose format is detected from its content. Saved connections are never
+ * changed, importing the same file twice adds nothing, and an invalid entry does not affect the others.
  */
 
 import * as v from 'valibot';
@@ -27,10 +27,18 @@ import { readZooInspector } from './zooinspector.ts';
 import { readZooNavigator, variablesOfSnap } from './zoonavigator.ts';
 
 const NAME_MAX = 200;
-/** Other tools do not say what an ensemble is: what is not on this machine may be somebody's production. */
+/**
+ * Other tools do not record the environment, so any ensemble that is not on this machine is treated as read-only
+ * production.
+ */
 const CAREFUL = { environment: 'production', colour: 'red', readOnly: true } as const;
 
-/** Its drafts have the passwords of the file. @throws UsageError BadConnectionFile */
+/**
+ * Determines which connections of a file are new, already saved or unusable. The returned drafts contain the file's
+ * passwords.
+ *
+ * @throws UsageError BadConnectionFile if the file as a whole cannot be used.
+ */
 export function planImport(bytes: Uint8Array, saved: readonly Profile[], home: HomeFolder | undefined): ImportPreview {
   if (bytes.length > CONNECTION_FILE_BYTES_MAX)
     throw badFile(`a file of connections has at most ${CONNECTION_FILE_BYTES_MAX} bytes`);
@@ -53,7 +61,10 @@ export function planImport(bytes: Uint8Array, saved: readonly Profile[], home: H
   return { tool, entries };
 }
 
-/** Java tools save in the system's encoding, such as GBK. That can only be guessed, so a note names the guess. */
+/**
+ * Decodes a connection file. Java tools save in the system's encoding, such as GBK, which can only be guessed. A note
+ * tells the user which encoding was used.
+ */
 function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes: string[] } {
   const file = decodeTextFile(bytes);
   if (file.encoding !== 'latin-1') return { text: file.text, encodingNotes: [] };
@@ -70,13 +81,13 @@ function notesOnSaved(saved: Profile, draft: ProfileDraft, tool: Tool): string[]
   return [`already saved as ${saved.name}`, ...(losesMark ? [warning] : [])];
 }
 
-/** The new ones of a plan. */
+/** Returns the drafts of the new entries in an import plan, with or without their passwords. */
 export function draftsToSave(entries: readonly ImportEntry[], passwords: boolean): ProfileDraft[] {
   const drafts = entries.flatMap(({ state, draft }) => (state === 'new' && draft !== null ? draft : []));
   return passwords ? drafts : drafts.map(withoutSecrets);
 }
 
-/** Its users stay. */
+/** Removes all passwords from a draft. User names are retained. */
 export function withoutSecrets({ accessSecrets: _secrets, auth, ...rest }: ProfileDraft): ProfileDraft {
   return { ...rest, auth: auth.map(({ id, scheme, user }) => ({ id, scheme, user })) };
 }
@@ -105,7 +116,7 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text.trimStart());
   } catch (error) {
-    // The message itself quotes the file, passwords and all.
+    // Do not pass on the parser's message, because it quotes the file and may include passwords.
     const position = /at position (\d+)/.exec(String(error))?.[1];
     if (position === undefined) throw badFile('the JSON of the file is damaged or cut off');
     throw badFile(
@@ -150,7 +161,7 @@ function entryOf({ name, settings, notes }: Found, index: number): ImportEntry {
   };
 }
 
-/** The same servers, by the same way, as the same users. */
+/** Returns a key that is equal for connections with the same servers, route and users. */
 function identityOf(draft: ProfileDraft, home: HomeFolder | undefined): string {
   const way = accessSummary({ auth: draft.auth, access: portable(draft.access, (path) => home?.expand(path) ?? path) });
   return JSON.stringify([draft.connectString, way]);
@@ -158,7 +169,7 @@ function identityOf(draft: ProfileDraft, home: HomeFolder | undefined): string {
 
 const nameKey = (group: string | null, name: string): string => JSON.stringify([group, name]);
 
-/** Its name, with a number where that is taken. */
+/** Returns the draft's name, with a number appended if that name is already in use, and marks the result as used. */
 function takeName({ group, name }: ProfileDraft, taken: Set<string>): string {
   let free = name;
   for (let n = 2; taken.has(nameKey(group, free)); n++) free = `${name.slice(0, NAME_MAX - ` (${n})`.length)} (${n})`;

@@ -1,4 +1,4 @@
-/** Where other tools keep their connections: in hidden folders, which a dialog for files does not show. */
+/** Finds the connection files of other tools. They are usually in hidden folders, which file dialogs do not show. */
 
 import { CONNECTION_FILE_BYTES_MAX, type Tool } from '../../../contract/connection-files.ts';
 import type { HomeFolder } from '../../access-ports.ts';
@@ -11,13 +11,13 @@ export interface InstalledFile {
 
 const PLACES: readonly (readonly [Tool, string])[] = [
   ['PrettyZoo', '~/.prettyZoo/prettyZoo.cfg'],
-  // Before 1.5.
+  // PrettyZoo used this file before version 1.5.
   ['PrettyZoo', '~/.prettyZoo/server-input.history'],
   ['ZooInspector', '~/.zooinspector/defaultConnectionSettings.cfg'],
   ['ZooInspector', '~/defaultConnectionSettings.cfg'],
 ];
 
-/** Of each tool the first that can be read. */
+/** Returns the first readable connection file of each tool. */
 export async function installedFiles(home: HomeFolder | undefined): Promise<InstalledFile[]> {
   const found = new Map<Tool, InstalledFile>();
   for (const [tool, file] of PLACES) {

@@ -1,4 +1,7 @@
-/** PrettyZoo's prettyZoo.cfg, which is also what it exports: JSON (ConfigData, ServerConfigData, SSHTunnelConfigData). */
+/**
+ * Reads PrettyZoo's prettyZoo.cfg, which is also its export format. The file is JSON (ConfigData, ServerConfigData,
+ * SSHTunnelConfigData).
+ */
 
 import * as v from 'valibot';
 import { direct } from '../../../contract/access.ts';
@@ -8,7 +11,7 @@ const Text = v.nullish(v.pipe(v.string(), v.trim()), '');
 const Port = v.nullish(v.pipe(v.union([v.number(), v.string()]), v.transform(Number)), null);
 
 const Server = v.object({
-  /** Early releases have the port in it, later ones have `url` beside it. */
+  /** Early releases include the port in `host`. Later releases also have a `url` field. */
   host: Text,
   port: Port,
   url: Text,
@@ -33,7 +36,7 @@ const Server = v.object({
   ),
 });
 
-/** @returns null for another kind of file */
+/** @returns null if the file is not in PrettyZoo's format. */
 export function readPrettyZoo(json: unknown): Found[] | null {
   const servers = memberOf(json, 'servers');
   return Array.isArray(servers) ? servers.map(readServer) : null;
@@ -72,7 +75,7 @@ function readServer(entry: unknown): Found {
     port: tunnel.sshPort,
   };
   const accessSecrets = tunnel.password.trim() === '' ? {} : { ssh: tunnel.password };
-  // Host and port are then the near end of the tunnel.
+  // With a tunnel, `host` and `port` are its local end, so use the remote address instead.
   return {
     name,
     settings: {

@@ -1,6 +1,6 @@
 /**
- * Zooscope's own file of connections, for a team (docs/sharing-connections.md). Must hold: no secret, id or accepted
- * certificate goes into it, or is taken from it.
+ * Reads and writes Zooscope's own file format for sharing connections with a team (docs/sharing-connections.md).
+ * Secrets, ids and accepted certificates are never exported or imported.
  */
 
 import * as v from 'valibot';
@@ -12,7 +12,7 @@ import { badFile, issueNote, memberOf, textOf, type Found } from './found.ts';
 const FORMAT = 'zooscope-connections';
 const VERSION = 1;
 
-/** What is shared, by name: a field that profiles get later stays out until it is listed here. */
+/** Shared fields are listed explicitly, so a field that is later added to profiles is not exported by accident. */
 const Shared = v.object({
   ...v.pick(Profile, [
     'name',
@@ -30,7 +30,10 @@ const Shared = v.object({
   auth: v.array(v.object({ scheme: v.string(), user: v.string() })),
 });
 
-/** Files below the home directory are written with `~/`, so that they are found below that of a colleague. */
+/**
+ * Serializes profiles for sharing. Paths in the home directory are written with `~/`, so that they also work for a
+ * colleague.
+ */
 export function writeTeamFile(profiles: readonly Profile[], home: HomeFolder | undefined): string {
   const connections = profiles.map((profile) =>
     v.parse(Shared, { ...profile, access: portable(profile.access, (path) => home?.abbreviate(path) ?? path) }),
@@ -38,7 +41,10 @@ export function writeTeamFile(profiles: readonly Profile[], home: HomeFolder | u
   return `${JSON.stringify({ format: FORMAT, version: VERSION, connections }, null, 2)}\n`;
 }
 
-/** @returns null for another kind of file @throws UsageError BadConnectionFile */
+/**
+ * @returns null if the file is not in this format.
+ * @throws UsageError BadConnectionFile if its version is not supported.
+ */
 export function readTeamFile(json: unknown, home: HomeFolder | undefined): Found[] | null {
   if (memberOf(json, 'format') !== FORMAT) return null;
   if (Number(memberOf(json, 'version')) !== VERSION)
@@ -102,7 +108,7 @@ const ACCESS_DEFAULTS = {
   kubernetes: { context: null, namespace: null, kubeconfig: null },
 };
 
-/** Who writes a file by hand leaves out what is usual. */
+/** Fills in default access settings, because a handwritten file may omit them. */
 function withDefaults(written: unknown): object {
   const access: Record<string, unknown> = { ...direct(), ...(written as object) };
   for (const [name, defaults] of Object.entries(ACCESS_DEFAULTS)) {
@@ -112,7 +118,10 @@ function withDefaults(written: unknown): object {
   return access;
 }
 
-/** With its paths changed, and without the exceptions that one person has made. */
+/**
+ * Returns the access settings with `mapPath` applied to every file path, and without the certificate exceptions that
+ * one user has accepted.
+ */
 export function portable(access: Access, change: (path: string) => string): Access {
   const { tls, kerberos, kubernetes } = access;
   const file = (path: string | null): string | null => (path === null ? null : change(path));

@@ -1,18 +1,19 @@
 /**
- * Environment variables wherever a container's are written: an env file, `docker run -e`, a Compose file, a manifest of
- * Kubernetes, and the JSON of `docker inspect` and `kubectl get`. Nothing is substituted.
+ * Extracts a container's environment variables from an env file, a `docker run -e` command, a Compose file, a
+ * Kubernetes manifest, or the JSON output of `docker inspect` or `kubectl get`. References to other variables are not
+ * expanded.
  */
 
 import { memberOf, textOf } from './found.ts';
 
-/** By name. Null: its value is elsewhere (`${OTHER}`, `valueFrom`). */
+/** Environment variables by name. A value is null if it is defined elsewhere (`${OTHER}`, `valueFrom`). */
 export type Variables = Map<string, string | null>;
 
 const DEPTH_MAX = 16;
 const OPTION = /(?:^|\s)(?:-e|--env)[ \t=]+((?:"[^"]*"|'[^']*'|[^\s"'])+)/g;
 const ASSIGNMENT = /^["']?([\w-]+)["']?[ \t]*[=:](.*)$/;
 
-/** Those of a JSON document, at any place in it. */
+/** Collects the environment variables at any depth of a JSON document. */
 export function variablesOfJson(json: unknown, found: Variables = new Map(), depth = 0): Variables {
   if (typeof json !== 'object' || json === null || depth > DEPTH_MAX) return found;
   if (textOf(json, 'name') !== '')
@@ -25,7 +26,10 @@ export function variablesOfJson(json: unknown, found: Variables = new Map(), dep
   return found;
 }
 
-/** Those of a text, each on one line, or as `name:` with `value:` below it. */
+/**
+ * Collects the environment variables in a text. Each is either an assignment on one line, or a `name:` line followed by
+ * a `value:` line.
+ */
 export function variablesOfText(text: string): Variables {
   const found: Variables = new Map();
   const lines = text

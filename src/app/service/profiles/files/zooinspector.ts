@@ -1,9 +1,15 @@
-/** ZooInspector's defaultConnectionSettings.cfg: Java properties (ZooInspectorManagerImpl, Apache's and that of zzhang5's fork). */
+/**
+ * Reads ZooInspector's defaultConnectionSettings.cfg, a Java properties file (ZooInspectorManagerImpl, in Apache's
+ * version and in zzhang5's fork).
+ */
 
 import { parseProperties } from '../../../../server/config/properties.ts';
 import { authOf, badFile, timeoutsOf, type Found } from './found.ts';
 
-/** @returns null for another kind of file @throws UsageError BadConnectionFile */
+/**
+ * @returns null if the file is not in ZooInspector's format.
+ * @throws UsageError BadConnectionFile if it contains an invalid Unicode escape.
+ */
 export function readZooInspector(text: string): Found[] | null {
   if (!/^[ \t]*hosts[ \t]*[=:]/m.test(text)) return null;
   const properties = propertiesOf(text);
@@ -12,7 +18,7 @@ export function readZooInspector(text: string): Found[] | null {
   const auth = value('authData') === '' ? [] : authOf(value('authScheme'), properties.get('authData') ?? '', notes);
   if (!/^$|\.BasicDataEncryptionManager$/.test(value('encryptionManager')))
     notes.push('its encryption manager is Java code: values are shown as they are stored');
-  // The fork keeps its last ten connect strings, with blanks between them.
+  // The fork stores its last ten connect strings, separated by spaces.
   const ensembles = value('hosts')
     .replace(/\s#.*|["']/g, '')
     .split(',')
@@ -31,7 +37,7 @@ function propertiesOf(text: string): Map<string, string> {
   try {
     return parseProperties(text);
   } catch {
-    // Its message has the line, which may be that of the password.
+    // Do not pass on the parser's message, because it quotes the line, which may contain a password.
     throw badFile('a Unicode escape in the file lacks its four digits');
   }
 }

@@ -1,11 +1,14 @@
-/** ZooNavigator's preset connections: the variables of its container (zoonavigator.conf.sh), or the options of its snap. */
+/**
+ * Reads ZooNavigator's preset connections from the environment variables of its container (zoonavigator.conf.sh) or
+ * from the options of its snap.
+ */
 
 import { direct } from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
 import { authOf, memberOf, textOf, timeoutsOf, type Found } from './found.ts';
 import type { Variables } from './variables.ts';
 
-/** @returns null where none of them is of a connection */
+/** @returns null if none of the variables defines a connection. */
 export function readZooNavigator(variables: Variables): Found[] | null {
   const value = (name: string): string => variables.get(name) ?? '';
   const logins = new Map<string, string[]>();
@@ -32,7 +35,7 @@ export function readZooNavigator(variables: Variables): Found[] | null {
   });
 }
 
-/** What holds for all its connections. */
+/** Reads the settings that apply to all of ZooNavigator's connections. */
 function commonSettings(value: (name: string) => string): {
   readonly settings: Partial<ProfileDraft>;
   readonly notes: readonly string[];
@@ -59,7 +62,7 @@ function commonSettings(value: (name: string) => string): {
   return { settings: { ...settings, access: { ...direct(), tls }, accessSecrets }, notes };
 }
 
-/** What `snap get -d zoonavigator` prints, as the variables that say the same. */
+/** Converts the output of `snap get -d zoonavigator` to the equivalent environment variables. */
 export function variablesOfSnap(json: unknown): Variables {
   const at = (path: string): unknown => path.split('.').reduce(memberOf, json);
   const found: Variables = new Map();

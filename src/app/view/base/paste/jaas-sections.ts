@@ -20,11 +20,17 @@ interface Token {
   readonly isPunctuation: boolean;
 }
 
-/** A comment, or a word that may be the name of a section. Within a word, as in `zk://host`, a slash starts no comment. */
+/**
+ * Matches a comment, or a word that may be the name of a section. A slash inside a word, as in `zk://host`, does not
+ * start a comment.
+ */
 const TOP_LEVEL =
   /(?<=^|[\s;]|\*\/)(?:(?<block>\/\*[^]*?(?:\*\/|$))|[/#][^\r\n]*)|(?<![\w.$*-])(?:"[\w.$* -]+"|[\w.$*-]+)(?=\s*[{/])/g;
 
-/** Inside a section, Java treats even a single slash as the start of a comment. A quote ends with its line at the latest. */
+/**
+ * Matches one token inside a section. Java treats even a single slash there as the start of a comment. An unclosed
+ * quote ends at the end of its line.
+ */
 const TOKEN =
   /\s+|\/\*[^]*?(?:\*\/|$)|(?<==)(?<path>\/(?![/*\s])[^\s;]+)|[/#][^\r\n]*|(?<quote>["'])(?<quoted>(?:(?!\k<quote>)[^\\\r\n]|\\[^])*)\k<quote>?|(?<punctuation>[{};=])|(?<word>(?:\$\{[^{}\s]*\}|\/(?![/*\s])|[^\s{};="/])+)/y;
 
@@ -37,7 +43,7 @@ const unescape = (text: string): string =>
     octal === undefined ? (ESCAPES[other] ?? other) : String.fromCharCode(Number.parseInt(octal, 8)),
   );
 
-/** Reads from an opening brace to the closing one. @returns the tokens between them; null if there is no such pair */
+/** Reads the tokens between an opening brace and its closing brace. Returns null if there is no such pair. */
 function readBlock(text: string, start: number): { readonly tokens: Token[]; readonly end: number } | null {
   const tokens: Token[] = [];
   let isOpen = false;
@@ -54,7 +60,10 @@ function readBlock(text: string, start: number): { readonly tokens: Token[]; rea
   return null;
 }
 
-/** @returns null unless the tokens are login modules, each with a control flag and `key=value` options */
+/**
+ * Parses tokens as login modules, each with a control flag and `key=value` options. Returns null if the tokens have
+ * another form.
+ */
 function parseModules(tokens: readonly Token[]): LoginModule[] | null {
   const modules: LoginModule[] = [];
   const wordAt = (at: number): string | null => (tokens[at]?.isPunctuation === false ? tokens[at].text : null);
@@ -74,7 +83,7 @@ function parseModules(tokens: readonly Token[]): LoginModule[] | null {
   return modules;
 }
 
-/** @returns the sections, and the text without them. A malformed section is returned without modules. */
+/** Returns the JAAS sections of a text, and the text without them. A malformed section is returned without modules. */
 export function extractJaasSections(text: string): { readonly sections: JaasSection[]; readonly rest: string } {
   const sections: JaasSection[] = [];
   let rest = '';

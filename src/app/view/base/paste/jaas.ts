@@ -1,9 +1,9 @@
-/** The login that ZooKeeper's Java client would take from the sections of a jaas.conf. */
+/** Determines the login that ZooKeeper's Java client would use, given the sections of a jaas.conf. */
 
 import type { JaasSection } from './jaas-sections.ts';
 import type { Setting } from './settings-text.ts';
 
-/** As much of a login by Kerberos as a text says. */
+/** The Kerberos settings found in pasted text. Any of them may be missing. */
 export type PastedKerberos = Readonly<
   Partial<Record<'principal' | 'keytab' | 'serverPrincipal' | 'configFile', string>>
 >;
@@ -16,10 +16,13 @@ export interface JaasLogin {
   readonly unresolved: readonly string[];
 }
 
-/** Java leaves `${{...}}` as it is. */
+/** Matches a `${name}` property reference, or `${{...}}`, which Java leaves unexpanded. */
 const PROPERTY = /\$\{\{[^]*?(?:\}\}|$)|\$\{([^}]*)\}/g;
 
-/** The section that zookeeper.sasl.clientconfig names, else `Client`, else the only one unless it is Kafka's own. */
+/**
+ * Picks the section named by `zookeeper.sasl.clientconfig`, or `Client` by default. Without either, the only section is
+ * used, unless it configures Kafka's own login.
+ */
 function chooseSection(sections: readonly JaasSection[], configured: string | undefined): JaasSection | undefined {
   const named = sections.filter(({ name }) => name === (configured ?? 'Client'));
   const candidates = named.length > 0 || configured !== undefined ? named : sections;
@@ -28,7 +31,12 @@ function chooseSection(sections: readonly JaasSection[], configured: string | un
   return named.length === 0 && /Kafka(?:Server|Client)$/.test(only?.name ?? '') ? undefined : only;
 }
 
-/** @param settings the rest of the pasted text, which may define system properties @returns null if there is no login */
+/**
+ * Reads the ZooKeeper login from JAAS sections.
+ *
+ * @param settings The settings in the rest of the pasted text, which may define system properties.
+ * @returns Null if there is no login.
+ */
 export function readJaasLogin(sections: readonly JaasSection[], settings: readonly Setting[]): JaasLogin | null {
   const properties = new Map([
     ['/', '/'],
@@ -58,7 +66,8 @@ export function readJaasLogin(sections: readonly JaasSection[], settings: readon
   const user = expand(options.get('username'));
   const unresolvedInUser = unresolved.length;
   const password = expand(options.get('password'));
-  // The password field is masked, so a reference that was left in it would go unnoticed.
+  // Omit a password that has an unresolved reference. The password field is masked, so the user would not notice the
+  // reference.
   const isComplete = options.has('password') && unresolved.length === unresolvedInUser;
   return { sasl: { user }, kerberos: null, secrets: isComplete ? { sasl: password } : {}, unresolved };
 }

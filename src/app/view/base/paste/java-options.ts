@@ -1,17 +1,20 @@
 /**
- * `-Dname=value` in a line of a shell, of YAML or of a unit file: `export NAME="-Da=b -Dc=d"`, `java "-Da=b c"`. In: the
- * line. Out: names and values without the quotes that are the shell's. Pure.
+ * Extracts `-Dname=value` options from a line of a shell script, YAML file or systemd unit, such as
+ * `export NAME="-Da=b -Dc=d"` or `java "-Da=b c"`. Shell quotes are removed from the names and values.
  */
 
-/** Quoted parts, escaped signs, blanks, quotes whose other half is in another line, and everything else. */
+/**
+ * Matches one part of a line: a quoted string, an escaped character, whitespace, a quote whose partner is on another
+ * line, or other text.
+ */
 const PART =
   /"((?:[^"\\]|\\.)*)"[,;\])]*|'([^']*)'[,;\])]*|\\(["'\\$` ])|(\s+)|((?<=^|[\s=])["']|["'](?=\s|$))|([^\s"'\\]+|.)/g;
 const OPTION = /(?:^|[=[(])-D([\w.-]+)=(.*)$/;
 
-/** @returns the options in their order; none for a line that is something else */
+/** Returns the `-D` options of a line in order, or an empty list if the line has none. */
 export function javaOptions(line: string): readonly (readonly [name: string, value: string])[] {
   if (!/(?:^|[\s"'=[(])-D[\w.-]+=/.test(line)) return [];
-  // An assignment in quotes holds many words; `"-Da=b c"` is one.
+  // A quoted variable assignment can hold several options and is split again, but `"-Da=b c"` is a single option.
   const words = wordsOf(line).flatMap((word) =>
     /\s/.test(word) && (!word.startsWith('-D') || /\s[-$]/.test(word)) ? wordsOf(word) : [word],
   );

@@ -1,7 +1,7 @@
 /**
- * Whatever somebody pastes for the servers of a connection: a connect string, a URL, zoo.cfg, a line or the whole of
- * Kafka's, Solr's, HBase's, Dubbo's or ZooKeeper's client settings, jaas.conf. Takes what it understands and tells what
- * it took. Pure. Must hold: nothing is guessed; a text without servers, TLS or JAAS sections gives null.
+ * Extracts connection settings from text that the user pastes into the servers field. The text can be a connect string,
+ * a URL, a zoo.cfg, a jaas.conf, or some or all of the client settings of Kafka, Solr, HBase, Dubbo or ZooKeeper.
+ * Nothing is guessed: text without servers, TLS settings or JAAS sections gives null.
  */
 
 import { readConnectString } from '../../../../core/model/connect-string.ts';
@@ -13,7 +13,7 @@ import { plainName, withoutOthersTls } from './whose-tls.ts';
 
 export interface Pasted {
   readonly connectString: string | null;
-  /** Whether the text turns TLS on or off; null: it does not say. */
+  /** Whether the text enables or disables TLS, or null if the text does not specify it. */
   readonly tls: boolean | null;
   readonly trustFile: string | null;
   readonly certificateFile: string | null;
@@ -22,13 +22,13 @@ export interface Pasted {
   readonly kerberos: PastedKerberos | null;
   readonly sessionTimeoutMs: number | null;
   readonly juteMaxBuffer: number | null;
-  /** Passwords that stood in the text: of the files, and of the user. */
+  /** The passwords found in the text: those of the key store and trust store, and the SASL password. */
   readonly secrets: Readonly<Partial<Record<'trustFile' | 'certificateFile' | 'sasl', string>>>;
   /** References to Java system properties in a JAAS login, which the user has to fill in. */
   readonly unresolved: readonly string[];
-  /** The text has JAAS sections, but no login for ZooKeeper could be read from them. */
+  /** True if the text has JAAS sections, but no ZooKeeper login could be read from them. */
   readonly hasUnusedJaas: boolean;
-  /** Lines that are not for a connection. */
+  /** The number of lines that were ignored because they are not connection settings. */
   readonly ignored: number;
 }
 
@@ -54,8 +54,9 @@ const isOn = (value: string): boolean => /^(true|yes|on|1)$/i.test(value);
 const numberIn = (value: string): number | null => (/^\d{1,10}$/.test(value) ? Number(value) : null);
 
 /**
- * What each setting means, by its name in small letters with dots for `_` and `-`; the first that fits counts. Kafka has
- * `zookeeper.` before the names of ZooKeeper's own client, the environment of its images `KAFKA_`.
+ * The handler for each known setting. Patterns are matched against the normalized name (lower case, with `_` and `-`
+ * replaced by dots), and the first match wins. Kafka prefixes ZooKeeper's client settings with `zookeeper.`, and its
+ * Docker images add `KAFKA_` to environment variables.
  */
 const MEANINGS: readonly (readonly [RegExp, (draft: Draft, value: string) => void])[] = [
   [
@@ -77,7 +78,8 @@ const MEANINGS: readonly (readonly [RegExp, (draft: Draft, value: string) => voi
       if (draft.sasl === null) draft.kerberos = { ...draft.kerberos, serverPrincipal: value };
     },
   ],
-  // These two stand in the settings of many who do not log in to ZooKeeper by Kerberos.
+  // The next two settings are common even where ZooKeeper is used without Kerberos, so they only extend an existing
+  // Kerberos login.
   [
     /^zookeeper\.sasl\.client\.username$/,
     (draft, value) => (draft.kerberos &&= { serverPrincipal: value, ...draft.kerberos }),
@@ -86,7 +88,7 @@ const MEANINGS: readonly (readonly [RegExp, (draft: Draft, value: string) => voi
   [/^jute\.maxbuffer$/, (draft, value) => (draft.juteMaxBuffer = numberIn(value))],
 ];
 
-/** Reads a pasted text. @returns null when there is nothing in it for a connection */
+/** Parses pasted text. Returns null if the text contains no connection settings. */
 export function readPasted(text: string): Pasted | null {
   const plain = connectStringIn(text);
   if (plain !== null) return { ...NOTHING, connectString: plain };
@@ -106,7 +108,8 @@ export function readPasted(text: string): Pasted | null {
   draft.ignored =
     settings.length - known.length + inLines.filter((found) => found === null).length - (cluster?.lines ?? 0);
   const empty = draft.connectString === null && draft.tls === null && draft.sasl === null && draft.kerberos === null;
-  // A jaas.conf holds passwords, so it must not end up in the field for the servers.
+  // Return a result even for an unusable jaas.conf. It holds passwords, so it must not be pasted into the servers field
+  // as plain text.
   return empty && !draft.hasUnusedJaas ? null : draft;
 }
 
@@ -117,7 +120,7 @@ function understood(draft: Draft, { name, value }: Setting): boolean {
   return meaning !== undefined;
 }
 
-/** HBase's quorum: hosts, and one port for all of them. */
+/** Reads HBase's quorum settings: a list of hosts, and one client port for all of them. */
 function quorumOf(settings: readonly Setting[]): { connectString: string; secure: boolean; lines: number } | null {
   const find = (name: string): string | undefined => settings.find((setting) => setting.name === name)?.value;
   const quorum = find('hbase.zookeeper.quorum');
@@ -130,18 +133,21 @@ function quorumOf(settings: readonly Setting[]): { connectString: string; secure
   return connectString === null ? null : { connectString, secure: false, lines: port === undefined ? 1 : 2 };
 }
 
-/** The servers behind `-server`, `--zookeeper`, `-z` of a command line. */
+/** Returns the connect string that follows `-server`, `--zookeeper` or `-z` in a command line. */
 function serverOption(line: string): string | null {
   const found = /(?:^|\s)(?:--?server|--?zookeeper|--?zk-?host|-z)[\s=]+["']?([^\s"']+)/i.exec(line);
   return found === null ? null : connectStringIn(found[1] ?? '');
 }
 
-/** The connect string that a text is, as every client reads it. A word with a dot, or a sentence, is none. */
+/**
+ * Returns the text as a standard connect string, or null if it is not clearly one. A sentence, or a word with a single
+ * dot, does not count.
+ */
 export function connectStringIn(text: string): string | null {
-  // Who logs in by a URL is not for the servers' field.
+  // Remove the credentials from a URL, because they must not appear in the servers field.
   const read = readConnectString(text.replace(/^(\s*\w+:\/\/)[^@/\s]*@/, '$1'));
   if (!read.ok) return null;
-  // Somewhere a port or an address has to stand.
+  // Require a port, localhost, an IP address or a fully qualified host name.
   const certain = /:\d+(,|\/|$)|^localhost|\d+\.\d+\.\d+\.\d+|^[\w-]+(\.[\w-]+){2,}(,|\/|$)/i.test(read.text);
   return certain && !/\s/.test(read.text) ? read.text : null;
 }

@@ -1,6 +1,6 @@
 /**
- * Settings in any text that people copy: properties, environment lines, YAML, `-D` options, Hadoop's XML. In: the text.
- * Out: names and values as they stand there, without quotes. What they mean is decided elsewhere.
+ * Extracts name-value pairs from pasted properties, environment variables, YAML, `-D` options and Hadoop XML. Quotes
+ * are removed, but the settings are not interpreted here.
  */
 
 import { javaOptions } from './java-options.ts';
@@ -12,16 +12,15 @@ export interface Setting {
 
 export interface SettingsText {
   readonly settings: readonly Setting[];
-  /** Lines that hold something and are no setting. */
+  /** The non-empty lines that are neither settings nor comments. */
   readonly others: readonly string[];
 }
 
 const COMMENT = /^(#|!|\/\/|;|--\s)/;
-/** `name=value`, `name: value`, `"name": "value",`, `export NAME=value`, `- NAME=value`. */
+/** Matches `name=value`, `name: value`, `"name": "value",`, `export NAME=value` and `- NAME=value`. */
 const LINE = /^(?:-\s+)?(?:export\s+|set\s+|env\s+)?["']?([A-Za-z][\w.-]*)["']?\s*(?:=|:(?!\/\/)(?=\s|["']|$))\s*(.*)$/;
 const XML_PROPERTY = /<name>\s*([^<]+?)\s*<\/name>\s*<value>\s*([^<]*?)\s*<\/value>/g;
 
-/** Takes the settings out of a text. */
 export function readSettings(text: string): SettingsText {
   const settings: Setting[] = [];
   const others: string[] = [];
@@ -41,7 +40,10 @@ export function readSettings(text: string): SettingsText {
   return { settings, others };
 }
 
-/** Lines without blanks around them; one that ends with a backslash goes on in the next, where an option is a new word. */
+/**
+ * Splits text into trimmed lines. A line that ends with a backslash is joined with the next one, with a space in
+ * between if the next line starts with a `-D` option.
+ */
 function joinedLines(text: string): string[] {
   return text
     .replace(/^\uFEFF/, '')
@@ -51,7 +53,10 @@ function joinedLines(text: string): string[] {
     .map((line) => line.trim());
 }
 
-/** YAML's and the shell's remarks behind a value; a password may hold the sign itself. */
+/**
+ * Removes a trailing YAML or shell comment. The `#` must be surrounded by whitespace, because a password may contain
+ * that character.
+ */
 function withoutRemark(value: string): string {
   return value
     .replace(/\s+#\s.*$/, '')

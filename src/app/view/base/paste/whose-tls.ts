@@ -1,25 +1,30 @@
 /**
- * Whose TLS settings a text holds. In: its settings. Out: the same without stores that are another program's. Kafka names
- * its own `ssl.keystore.location` and has `zookeeper.` before ZooKeeper's (its SslConfigs); ZooKeeper's files may leave
- * that out: `ssl.keyStore.location` (its QuorumPeerConfig puts `zookeeper.` before it). Pure.
+ * Filters out pasted TLS settings that belong to a program other than ZooKeeper. Kafka uses `ssl.keystore.location` for
+ * its own key store, and prefixes ZooKeeper's settings with `zookeeper.` (see Kafka's SslConfigs). ZooKeeper's own
+ * files may omit the prefix, as in `ssl.keyStore.location`, because QuorumPeerConfig adds it.
  */
 
 import type { Setting } from './settings-text.ts';
 
-/** In small letters, with dots for `_` and `-`: the environment writes names so. */
+/**
+ * Lower-cases a setting name and replaces `_` and `-` with dots, so that environment variables match property names.
+ */
 export const plainName = (name: string): string => name.toLowerCase().replace(/[_-]/g, '.');
 
 const TLS = /(?:^|\.)(ssl\.keystore|ssl\.truststore|client\.secure|ssl\.client\.enable)(?=\.|$)/;
 const ZOOKEEPERS = /(^|\.)(zookeeper|zk)\./;
 const BARE = /^(ssl|client)\./;
-/** Names with dots that stand in ZooKeeper's own files, or are Java's. */
+/** Matches the dotted setting names that belong to ZooKeeper's own files or to Java. */
 const FAMILIES =
   /^(zookeeper|zk|zoo|jute|ssl|sasl\.client|client\.secure|(server|group|weight)\.\d+$|authprovider|admin|autopurge|quorum|metricsprovider|multiaddress|jvm\.pause|snapshot|fsync|leader|learner|java|javax|jdk|sun|com\.sun|log4j|logback|file\.encoding|(client|server)\.jvmflags$)(\.|$)/;
-/** Kafka's names within those families. */
+/** Matches Kafka's settings that share a prefix with ZooKeeper's. */
 const KAFKAS =
   /^ssl\.(key\.|provider|cipher\.|enabled\.|keymanager|trustmanager|endpoint|secure\.|client\.auth|engine|principal)|^zookeeper\.(connect|connection\.timeout\.ms|session\.timeout\.ms|set\.acl|sync\.time\.ms|max\.in\.flight\.requests|ssl\.client\.enable)$/;
 
-/** Leaves out stores, and switches of TLS, that are not for ZooKeeper; their order does not matter. */
+/**
+ * Removes the key stores, trust stores and TLS switches that are not meant for ZooKeeper. The order of the settings
+ * does not matter.
+ */
 export function withoutOthersTls(settings: readonly Setting[]): readonly Setting[] {
   const entries = settings.map((setting) => {
     const plain = plainName(setting.name);
@@ -30,7 +35,8 @@ export function withoutOthersTls(settings: readonly Setting[]): readonly Setting
     ({ setting, plain, about }) =>
       (plain.includes('.') && !FAMILIES.test(plain)) ||
       KAFKAS.test(plain) ||
-      // Named both ways, and the bare one as Kafka spells it.
+      // The store is configured both with and without the prefix, and the unprefixed name uses Kafka's lower-case
+      // spelling.
       (about !== undefined && named.has(about) && /^ssl\.(key|trust)store\./.test(setting.name)),
   );
   return entries

@@ -1,23 +1,26 @@
-/** The client addresses in the settings of a server: zoo.cfg, its dynamic file, or /zookeeper/config. */
+/**
+ * Finds the client addresses in a server's configuration: zoo.cfg, the dynamic configuration file, or
+ * /zookeeper/config.
+ */
 
 import { readConnectString } from '../connect-string.ts';
 import type { Setting } from './settings-text.ts';
 
 export interface ClusterAddresses {
   readonly connectString: string;
-  /** Only the ports for TLS are open to clients. */
+  /** Whether clients can connect only through the TLS ports. */
   readonly secure: boolean;
-  /** How many settings it came from. */
+  /** The number of settings that the result was read from. */
   readonly lines: number;
 }
 
 const ANY = /^(0\.0\.0\.0|\[?::\]?)$/;
 
 /**
- * `server.N=host:port:port[:role][;[host:]port[;[host:]securePort]]`, several addresses of one server between `|`; with
- * `clientPort` for those that name none.
+ * Builds a connect string from settings of the form
+ * `server.N=host:port:port[:role][;[host:]port[;[host:]securePort]]`. Multiple addresses of one server are separated by `|`. A server without its own client port uses `clientPort`.
  *
- * @returns null when no server with a port for clients is named
+ * @returns Null if no server has a client port.
  */
 export function serversOfZooCfg(settings: readonly Setting[]): ClusterAddresses | null {
   const find = (name: string): string | undefined => settings.find((setting) => setting.name === name)?.value;
@@ -43,7 +46,7 @@ export function serversOfZooCfg(settings: readonly Setting[]): ClusterAddresses 
   return checked({ connectString: [...new Set(servers)].join(','), secure, lines: lines.length + given });
 }
 
-/** A file may hold anything behind its names. */
+/** Returns null for an invalid connect string, because pasted settings can have arbitrary values. */
 function checked(found: ClusterAddresses): ClusterAddresses | null {
   return readConnectString(found.connectString).ok ? found : null;
 }

@@ -1,7 +1,7 @@
 /**
- * A tree as a flat list of rows, for a window that shows some of them. In: roots, listings, expansions, a filter.
- * Out: rows by number. Must hold: the rows are the expanded nodes in depth-first order, each listing's note before its
- * names; without a filter, a change costs the rows it adds or removes and a move of memory, nothing for each other row.
+ * A znode tree flattened into numbered rows for virtual scrolling. The rows are the children of the expanded nodes in
+ * depth-first order, and a listing's note row precedes its children. Without a filter, a change costs only the rows
+ * that it adds or removes plus one memory move.
  */
 
 import { isWithin, joinPath } from '../../../../core/model/zpath.ts';
@@ -13,16 +13,16 @@ import type { Names } from './names.ts';
 import { RowList } from './row-list.ts';
 import { sortNames } from './sort-names.ts';
 
-/** A node in the tree: one name of a listing. */
+/** Identifies a node in the tree by its parent's listing and its index in that listing. */
 export interface Place {
   readonly listing: Listing;
   readonly index: number;
 }
 
-/** The names of listings, and the same in another order. */
+/** Maps the names of each listing to the same names in a new order. */
 type Reordered = ReadonlyMap<Names, Names>;
 
-/** The index of a row that is a listing's note. */
+/** The index that marks a row as a listing's note rather than a child. */
 export const NOTE_ROW = -1;
 
 export class FlatTree {
@@ -50,7 +50,7 @@ export class FlatTree {
     return this.#matches.query;
   }
 
-  /** The node of a row, or its listing with index NOTE_ROW. */
+  /** Returns the node in a row. For a note row, the index is NOTE_ROW. */
   at(row: number): Place {
     return { listing: this.#listings.get(this.#rows.owner(row)) as Listing, index: this.#rows.index(row) };
   }
@@ -60,12 +60,14 @@ export class FlatTree {
     return listing.depth === 0 ? name : joinPath(listing.path, name);
   }
 
-  /** The row of a node, or -1 when it is not shown. */
+  /** Returns the row of a node, or -1 if the node is not visible. */
   rowOf({ listing, index }: Place): number {
     return this.#rows.find(listing.id, index);
   }
 
-  /** The node at a path, when it is listed; below the root that leads to it. */
+  /**
+   * Finds the node at a path, searching each root that contains the path. Returns null if the node has not been listed.
+   */
   locate(path: string): Place | null {
     for (let root = 0; root < this.roots.names.length; root++) {
       const from = this.roots.names.at(root) as string;
@@ -91,7 +93,7 @@ export class FlatTree {
     }
   }
 
-  /** What a node lists, whether shown or not. */
+  /** Returns the listing of a node's children, whether or not the node is expanded. */
   listingOf({ listing, index }: Place): Listing | undefined {
     return listing.open.get(index);
   }
@@ -100,7 +102,7 @@ export class FlatTree {
     return this.listingOf(place)?.expanded ?? false;
   }
 
-  /** Replaces the roots; those that stay keep what is open below them. The order is the one given. */
+  /** Replaces the roots, in the given order. A root that remains keeps its loaded and expanded descendants. */
   setRoots(paths: readonly string[]): void {
     const kept = new Map<string, Listing>();
     for (const [index, listing] of this.roots.open) kept.set(this.roots.names.at(index) as string, listing);
@@ -121,8 +123,8 @@ export class FlatTree {
   }
 
   /**
-   * Sets what a node lists, in any order; children that stay keep what is open below them.
-   * It is shown only after `expand`.
+   * Sets the children of a node. The names can be in any order. A child that remains keeps its loaded and expanded
+   * descendants. The children become visible only after `expand`.
    */
   setChildren(place: Place, names: Names, note: Note | null): Listing {
     const sorted = atOnce(sortNames(names, this.#order));
@@ -140,14 +142,14 @@ export class FlatTree {
     return target;
   }
 
-  /** Sets only the note of a listing. */
+  /** Sets the note of a listing without changing its children. */
   setNote(listing: Listing, note: Note | null): void {
     this.#change(listing, () => {
       listing.note = note;
     });
   }
 
-  /** Shows what a node lists. Nothing happens when it was not listed. */
+  /** Expands a node. Does nothing if its children have not been listed. */
   expand(place: Place): void {
     const listing = this.listingOf(place);
     if (listing === undefined || listing.expanded) return;
@@ -164,7 +166,7 @@ export class FlatTree {
     });
   }
 
-  /** Collapses everything; what was listed is forgotten. */
+  /** Collapses every node and discards all listings. */
   collapseAll(): void {
     for (const listing of this.roots.open.values()) this.#forget(listing);
     this.roots.open.clear();
@@ -172,10 +174,10 @@ export class FlatTree {
   }
 
   /**
-   * Notes what is known of a child.
+   * Records the flags and the child count of a node.
    *
-   * @param count of its children, or UNKNOWN_COUNT to leave what is there
-   * @param atMs when it was asked, by a clock that only goes on
+   * @param count The number of children, or UNKNOWN_COUNT to keep the current count.
+   * @param atMs The time of the request, from a monotonic clock.
    */
   know({ listing, index }: Place, marks: number, count: number, atMs: number): void {
     listing.marks[index] = marks | Mark.known;
@@ -183,29 +185,29 @@ export class FlatTree {
     if (count !== UNKNOWN_COUNT) listing.counts[index] = count;
   }
 
-  /** What is known of a node is to be asked again; until then it stands. */
+  /** Marks a node's flags and child count as stale. The old values are shown until they are fetched again. */
   unknow({ listing, index }: Place): void {
     listing.marks[index] = (listing.marks[index] ?? 0) & ~Mark.known;
   }
 
-  /** How many children it has is not what was read: it is asked again, and left out until then. */
+  /** Discards a child count that turned out to be wrong. No count is shown until it is fetched again. */
   miscounted(place: Place): void {
     this.unknow(place);
     place.listing.counts[place.index] = UNKNOWN_COUNT;
   }
 
-  /** The same as `unknow` for all of a node's children. */
+  /** Marks the flags and child counts of all children in a listing as stale. */
   unknowAll({ marks }: Listing): void {
     for (let i = 0; i < marks.length; i++) marks[i] = (marks[i] as number) & ~Mark.known;
   }
 
-  /** The same for those of a node's children that were gone: they may be there again. */
+  /** Marks the deleted children in a listing as stale, because they may have been recreated. */
   unknowGone({ marks }: Listing): void {
     for (let i = 0; i < marks.length; i++)
       if (((marks[i] as number) & Mark.gone) !== 0) marks[i] = (marks[i] as number) & ~Mark.known;
   }
 
-  /** The long part of `setOrder`, which changes nothing yet. */
+  /** Does the slow sorting for `setOrder` in advance, without changing the tree. */
   *prepareOrder(order: NameOrder): Steps<Reordered> {
     const reordered = new Map<Names, Names>();
     for (const { names } of this.listings()) {
@@ -215,7 +217,7 @@ export class FlatTree {
     return reordered;
   }
 
-  /** Sorts everything that is listed anew; at once what is not prepared. */
+  /** Re-sorts every listing. A listing that is missing from `prepared` is sorted synchronously. */
   setOrder(order: NameOrder, prepared: Reordered = new Map()): void {
     if (sameOrder(order, this.#order)) return;
     this.#order = order;
@@ -224,7 +226,7 @@ export class FlatTree {
     this.rebuild();
   }
 
-  /** The long part of `setQuery`, which changes nothing yet. */
+  /** Does the slow matching for `setQuery` in advance, without changing the tree. */
   *prepareQuery(query: string): Steps<Matches> {
     const matches = new Matches(query);
     for (const listing of query === '' ? [] : this.listings()) {
@@ -234,14 +236,14 @@ export class FlatTree {
     return matches;
   }
 
-  /** Shows only names that hold `query` (name-filter.ts), and what leads to them; all with an empty one. */
+  /** Filters the tree to the names that contain `query`, and their ancestors. An empty query shows all names. */
   setQuery(query: string, prepared = new Matches(query)): void {
     if (query === this.query) return;
     this.#matches = prepared;
     this.rebuild();
   }
 
-  /** The paths of all expanded nodes, parents before children. @param max no more than this */
+  /** Returns the paths of up to `max` expanded nodes, parents before children. */
   expandedPaths(max: number): string[] {
     const out: string[] = [];
     const queue = [this.roots];
@@ -253,12 +255,12 @@ export class FlatTree {
     return out;
   }
 
-  /** Every listing, shown or not, but the one that holds the roots. */
+  /** Yields every listing, visible or not, except the one that holds the roots. */
   *listings(): Generator<Listing> {
     for (const listing of this.#listings.values()) if (listing !== this.roots) yield listing;
   }
 
-  /** Makes all rows anew. */
+  /** Rebuilds all rows from scratch. */
   rebuild(): void {
     this.#rows.clear();
     const { roots } = this;
@@ -271,7 +273,7 @@ export class FlatTree {
     this.#fillMatching(roots);
   }
 
-  /** Makes a change to one listing, and to the rows where it is shown. */
+  /** Applies a change to one listing, and updates the rows if the listing is visible. */
   #change(listing: Listing, change: () => void): void {
     const row = this.query === '' && this.#isShown(listing) ? this.#rowOfOwner(listing) : -1;
     if (row === -1) {
@@ -291,7 +293,7 @@ export class FlatTree {
     addToAncestors(listing, after - before);
   }
 
-  /** Whether the node that owns a listing has a row. */
+  /** Returns whether the node that owns a listing has a row. */
   #isShown(listing: Listing): boolean {
     for (let at = listing.parent; at !== null; at = at.parent) if (!at.expanded) return false;
     return true;
@@ -301,7 +303,7 @@ export class FlatTree {
     return listing.parent === null ? -1 : this.#rows.find(listing.parent.id, listing.index);
   }
 
-  /** Writes the rows of an expanded listing from `start` on. @returns the row after the last */
+  /** Writes the rows of an expanded listing, beginning at `start`. Returns the row after the last one written. */
   #fill(listing: Listing, start: number): number {
     let row = start;
     if (listing.note !== null) this.#rows.set(row++, listing.id, NOTE_ROW);
@@ -315,7 +317,7 @@ export class FlatTree {
     return row + listing.names.length - from;
   }
 
-  /** The same with a filter. @returns whether a row was added */
+  /** Appends the rows of a listing that match the filter. Returns whether any row was added. */
   #fillMatching(listing: Listing): boolean {
     const before = this.#rows.length;
     const found = atOnce(this.#matches.among(listing.names));
@@ -347,7 +349,7 @@ function expandedIndices(listing: Listing): number[] {
   return out.sort((a, b) => a - b);
 }
 
-/** The rows below a listing, from what its expanded children take. */
+/** Recomputes and returns the number of rows below a listing, including those of its expanded children. */
 function countRows(listing: Listing): number {
   let rows = listing.names.length + (listing.note === null ? 0 : 1);
   for (const child of listing.open.values()) if (child.expanded) rows += countRows(child);
@@ -355,7 +357,11 @@ function countRows(listing: Listing): number {
   return rows;
 }
 
-/** Corrects the row counts above a listing. @param delta null: count again */
+/**
+ * Updates the row counts of a listing's ancestors.
+ *
+ * @param delta The change in the number of rows, or null to recount.
+ */
 function addToAncestors(listing: Listing, delta: number | null): void {
   for (let at = listing.parent; at !== null; at = at.parent) at.rows = delta === null ? countRows(at) : at.rows + delta;
 }

@@ -1,20 +1,20 @@
-/** One listed node: its children's names, and what is known of each child. */
+/** The child listing of one znode: the names of its children, and the cached information about each child. */
 
 import { findName, type NameOrder } from './name-order.ts';
 import type { Names } from './names.ts';
 
-/** A row that stands under a node instead of children, or above them (stale). */
+/** A status row that appears under a node in place of its children. The `stale` note appears above the children. */
 export type Note =
   | { readonly kind: 'empty' }
   | { readonly kind: 'denied' }
   | { readonly kind: 'gone' }
   | { readonly kind: 'failed'; readonly why: string }
-  /** More children than are listed unasked. */
+  /** The node has too many children to list automatically. */
   | { readonly kind: 'wide'; readonly count: number }
-  /** Changed since it was listed; too wide to be listed again by itself. */
+  /** The children have changed since they were listed, and there are too many to reload automatically. */
   | { readonly kind: 'stale' };
 
-/** What is known of a child. */
+/** The bit flags that are cached for each child. */
 export const Mark = { known: 1, ephemeral: 2, locked: 4, gone: 8 } as const;
 
 export const UNKNOWN_COUNT = -1;
@@ -23,26 +23,26 @@ export interface Listing {
   readonly id: number;
   readonly path: string;
   readonly parent: Listing | null;
-  /** Which of the parent's names it is. */
+  /** The index of this node in its parent's `names`. */
   index: number;
-  /** Of its rows; the roots have 0. */
+  /** The depth of this listing's rows. The roots have depth 0. */
   readonly depth: number;
-  /** Sorted. */
+  /** The names of the children, in display order. */
   names: Names;
   note: Note | null;
-  /** Children's children, by index: known means `counts[i]` is not UNKNOWN_COUNT. */
+  /** The child count of each child, by index. An entry is UNKNOWN_CHILD_COUNT until it has been fetched. */
   counts: Int32Array;
   marks: Uint8Array;
-  /** When each child was asked about, by a clock that only goes on, ms. */
+  /** The time at which each child's information was requested, in milliseconds from a monotonic clock. */
   askedAtMs: Float64Array;
-  /** Children that were listed; each is shown when `expanded`. */
+  /** The listings of the children that have been listed, by index. Each is visible only if it is `expanded`. */
   readonly open: Map<number, Listing>;
   expanded: boolean;
-  /** Rows that it takes when it is expanded, without its own. */
+  /** The number of rows below this node when it is expanded, not counting its own row. */
   rows: number;
 }
 
-/** A listing without names yet. */
+/** Creates an empty listing. */
 export function newListing(id: number, path: string, parent: Listing | null, index: number): Listing {
   return {
     id,
@@ -62,10 +62,11 @@ export function newListing(id: number, path: string, parent: Listing | null, ind
 }
 
 /**
- * Gives a listing new names, and carries over what is known of those that stay. One that was gone is there again.
+ * Replaces the names in a listing, and keeps the cached information of the children that remain. A child that was
+ * flagged as deleted and is listed again loses its cached information.
  *
- * @param order of the new names
- * @returns the listings of children that are gone
+ * @param order The sort order of the new names.
+ * @returns The listings of the children that no longer exist.
  */
 export function renameAll(listing: Listing, names: Names, order: NameOrder): Listing[] {
   const { marks, counts } = listing;
@@ -77,13 +78,16 @@ export function renameAll(listing: Listing, names: Names, order: NameOrder): Lis
   return carryOver(listing, names, order);
 }
 
-/** The same, where what was gone stays so. Only the names of which something is known are looked for: few, of a wide node. */
+/**
+ * Like `replaceListingNames`, but children that are flagged as deleted stay flagged. Only names with cached information
+ * are looked up, and a node with many children has few of those.
+ */
 export function carryOver(listing: Listing, names: Names, order: NameOrder): Listing[] {
   const old = { ...listing, open: [...listing.open.values()] };
   let shift = 0;
   const placeOf = (from: number): number => {
     const name = old.names.at(from) as string;
-    // Most have moved as far as the one before.
+    // Most names have shifted by the same amount as the previous name, so try that index first.
     const to = from + shift >= 0 && names.at(from + shift) === name ? from + shift : findName(names, name, order);
     if (to !== -1) shift = to - from;
     return to;

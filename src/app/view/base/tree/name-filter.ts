@@ -1,13 +1,16 @@
-/** Which names a filter leaves. Names that were URL-encoded, to hold a slash or a colon, are found by what they say, too. */
+/**
+ * Filters znode names by a substring. A URL-encoded name, such as one that holds a slash or a colon, also matches by
+ * its decoded text.
+ */
 
 import { decodedName } from '../../../../core/model/zpath.ts';
 import { inParts, type Steps } from '../steps.ts';
 import type { Names } from './names.ts';
 
-/** Text of these characters alone is the same in both forms. */
+/** Matches text that URL encoding leaves unchanged. */
 const SAME_WHEN_ENCODED = /^[\w.~-]*$/;
 
-/** @param query capitals count when it has some */
+/** @param query The text to find. Matching is case-sensitive only if the query contains upper-case letters. */
 export function nameFilter(query: string): (name: string) => boolean {
   const fold: (name: string) => string = query === query.toLowerCase() ? (name) => name.toLowerCase() : (name) => name;
   if (SAME_WHEN_ENCODED.test(query)) return (name) => fold(name).includes(query);
@@ -18,7 +21,7 @@ export function nameFilter(query: string): (name: string) => boolean {
   };
 }
 
-/** What one filter leaves of listings. Each is gone through once, however often its rows are made anew. */
+/** Caches the matches of one filter query. Each listing is scanned once, however often its rows are rebuilt. */
 export class Matches {
   readonly query: string;
   readonly #fits: (name: string) => boolean;
@@ -29,7 +32,7 @@ export class Matches {
     this.#fits = nameFilter(query);
   }
 
-  /** The indices of the names that fit, rising. */
+  /** Returns the indices of the matching names in ascending order. */
   *among(names: Names): Steps<Int32Array> {
     const known = this.#found.get(names);
     if (known !== undefined) return known;

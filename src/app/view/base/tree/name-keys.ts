@@ -1,19 +1,26 @@
 /**
- * The order of name-order.ts as a row of numbers for each name, read from its bytes: the number of a sequential node, its
- * text six bytes at a time, the number at its end. Must hold: names whose rows differ stand as `compareNames` has them.
+ * Computes a series of numeric sort keys from the bytes of a name: the sequence number of a sequential znode, then the
+ * text six bytes at a time, then the trailing number. Names whose keys differ must sort in the same order as with
+ * `compareNames`.
  */
 
 import { DIGITS_MAX, SEQUENCE_DIGITS, type NameOrder } from './name-order.ts';
 import { isAscii, nameAt, nameEnd } from './names.ts';
 
-/** Which key of the row: from 0 on an offset in the text, else one of these. */
+/**
+ * Selects one of a name's sort keys. A stage of 0 or more is a byte offset into the text, and the other stages are
+ * listed here.
+ */
 export const Stage = { sequence: -1, number: -2, none: -3 } as const;
 
-/** As many as a double holds exactly. */
+/** The number of bytes that a double can hold exactly. */
 const TEXT_BYTES = 6;
 const ZERO = 0x30;
 
-/** Of each byte; 0 is left for the end of the text. In UTF-16, what begins with EE or EF comes after what needs four bytes. */
+/**
+ * The sort rank of each UTF-8 byte. Rank 0 is reserved for the end of the text. In UTF-16 order, characters that start
+ * with 0xEE or 0xEF come after four-byte characters.
+ */
 const RANKS = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte === 0xee || byte === 0xef ? byte + 8 : Math.min(byte + 1, 0xff),
 );
@@ -33,14 +40,18 @@ export class NameKeys {
     this.#ranks = ignoreCase ? FOLDED_RANKS : RANKS;
   }
 
-  /** What tells names apart that have the same key at a stage. */
+  /** Returns the stage to compare next for names that have the same key at `stage`. */
   after(stage: number, key: number): number {
     if (stage === Stage.sequence) return 0;
     if (stage === Stage.number) return Stage.none;
     return key % 256 === 0 ? Stage.number : stage + TEXT_BYTES;
   }
 
-  /** @param start of a name in the vector */
+  /**
+   * Returns the sort key of a name at a stage.
+   *
+   * @param start The offset of the name in the jute vector.
+   */
   of(start: number, stage: number): number {
     const raw = this.#raw;
     const end = nameEnd(raw, start);
@@ -54,7 +65,10 @@ export class NameKeys {
     return this.#text(folded, stage, folded.length - (end - textEnd));
   }
 
-  /** For names that differ from this one by their number alone, as those of a queue do: what reads that key. It gives NaN for others. */
+  /**
+   * Returns a function that reads the trailing number of names that differ from `model` only in that number, as in a
+   * queue. The function returns NaN for any other name.
+   */
   numbersLike(model: number): (start: number) => number {
     const raw = this.#raw;
     const textBytes = this.#textEnd(model, nameEnd(raw, model)) - model;

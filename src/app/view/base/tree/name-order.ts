@@ -1,15 +1,17 @@
 /**
- * The order of siblings. `natural` splits the number off the end of a name and compares text first, then the number by
- * its value (`n-9` before `n-10`); sequential nodes come behind the others, in the order in which they were made, whatever
- * stands before their number. `codeUnit` compares UTF-16 code units. All are total orders: equal only when the same.
- * Never a collator: it takes seconds where this takes milliseconds.
+ * The sort orders for sibling znodes. `natural` compares the text first and then the trailing number by value, so `n-9`
+ * precedes `n-10`. It puts sequential znodes last, in creation order, whatever their prefix. `codeUnit` compares UTF-16
+ * code units.
+ *
+ * Both are total orders: only identical names compare as equal. Intl.Collator is not used, because it takes seconds
+ * where this code takes milliseconds.
  */
 
 import type { Names } from './names.ts';
 
 export interface NameOrder {
   readonly by: 'natural' | 'codeUnit';
-  /** `b` before `C`. */
+  /** Whether case is ignored, so that `b` precedes `C`. */
   readonly ignoreCase: boolean;
   readonly descending: boolean;
 }
@@ -19,12 +21,12 @@ export const NATURAL: NameOrder = { by: 'natural', ignoreCase: false, descending
 export const sameOrder = (a: NameOrder, b: NameOrder): boolean =>
   a.by === b.by && a.ignoreCase === b.ignoreCase && a.descending === b.descending;
 
-/** More digits than a double holds exactly are left to the text part. */
+/** The number of digits that a double holds exactly. Any further digits are compared as text. */
 export const DIGITS_MAX = 15;
-/** Of the number that a server puts behind the name of a sequential node. */
+/** The length of the counter that the server appends to the name of a sequential znode. */
 export const SEQUENCE_DIGITS = 10;
 
-/** Where the number at the end of a name begins; the name's length when it ends with none. */
+/** Returns the index at which a name's trailing number starts, or the length of the name if there is no such number. */
 function numberStart(name: string): number {
   let at = name.length;
   const least = Math.max(0, name.length - DIGITS_MAX);
@@ -40,7 +42,7 @@ const valueFrom = (name: string, start: number): number => (start === name.lengt
 
 const byUnit = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** The number of a sequential node, or -1. */
+/** Returns the sequence number of a sequential znode, or -1 for any other name. */
 function sequenceOf(name: string, start: number): number {
   return name.length - start === SEQUENCE_DIGITS ? Number(name.slice(start)) : -1;
 }
@@ -58,7 +60,7 @@ function naturally(a: string, b: string): number {
   return startA - startB || valueFrom(a, startA) - valueFrom(b, startB) || byUnit(a, b);
 }
 
-/** Negative when `a` stands before `b`. */
+/** Compares two names. The result is negative if `a` sorts before `b`. */
 export function compareNames(a: string, b: string, { by, ignoreCase, descending }: NameOrder): number {
   if (a === b) return 0;
   const compare = by === 'codeUnit' ? byUnit : naturally;
@@ -66,7 +68,7 @@ export function compareNames(a: string, b: string, { by, ignoreCase, descending 
   return descending ? -way : way;
 }
 
-/** Where a name stands in names sorted so, or -1. */
+/** Finds a name by binary search in a list that is sorted by `order`. Returns -1 if the name is absent. */
 export function findName(sorted: Names, name: string, order: NameOrder): number {
   let low = 0;
   let high = sorted.length - 1;

@@ -1,22 +1,26 @@
 /**
- * Child names as a listing brings them: the jute vector that the server sent (int32 count, then int32 length and UTF-8 of
- * each, big-endian). They stay in it, and a name is known by where its bytes begin; it becomes a string when it is asked for.
+ * Child names, kept in the jute vector that the server sent: a big-endian int32 count, then an int32 length and the
+ * UTF-8 bytes of each name. A name is identified by its byte offset, and is decoded to a string only on demand.
  */
 
 import { inParts, STEP_ITEMS, type Steps } from '../steps.ts';
 
-/** The bytes are no vector of names. */
+/** Thrown when the bytes are not a valid jute vector of names. */
 export class NamesError extends Error {
   override readonly name = 'NamesError';
 }
 
-/** Names in an order; an array is that, too. */
+/** An ordered list of names. A string array satisfies this interface. */
 export interface Names extends Iterable<string> {
   readonly length: number;
   at(index: number): string | undefined;
 }
 
-/** Some of the names, or all in another order, without a copy. @param indexOf where each stands among all */
+/**
+ * Returns a subset or a reordering of the names without copying them.
+ *
+ * @param indexOf Maps an index in the result to an index in `all`.
+ */
 export function namesAmong(all: Names, length: number, indexOf: (at: number) => number): Names {
   const at = (index: number): string | undefined => (index >= 0 && index < length ? all.at(indexOf(index)) : undefined);
   return {
@@ -30,7 +34,7 @@ export function namesAmong(all: Names, length: number, indexOf: (at: number) => 
 
 const INT_BYTES = 4;
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
-/** One character for each byte, whatever it is, so that offsets in bytes are offsets in the text. */
+/** Decodes every byte to exactly one character, so that byte offsets equal string offsets. */
 const oneByOne = new TextDecoder('latin1');
 
 const intAt = (raw: Uint8Array, at: number): number =>
@@ -39,17 +43,17 @@ const intAt = (raw: Uint8Array, at: number): number =>
   ((raw[at + 2] as number) << 8) |
   (raw[at + 3] as number);
 
-/** Where the name ends that begins there. */
+/** Returns the end offset of the name that starts at `start`. */
 export const nameEnd = (raw: Uint8Array, start: number): number => start + Math.max(0, intAt(raw, start - INT_BYTES));
 
 /**
- * Where each name begins, in the server's order.
+ * Returns the start offset of each name, in the server's order.
  *
- * @throws NamesError when a length points outside, or bytes are left over
+ * @throws NamesError if a length exceeds the vector, or if there are trailing bytes.
  */
 export function* nameStarts(raw: Uint8Array): Steps<Int32Array> {
   if (raw.length < INT_BYTES) throw new NamesError(`${raw.length} bytes are too short for a vector`);
-  // A vector that is null on the wire has the count -1: no names.
+  // A null vector has the count -1 on the wire, and is treated as empty.
   const count = Math.max(0, intAt(raw, 0));
   if (count >= raw.length / INT_BYTES) throw new NamesError(`${count} names do not fit in ${raw.length} bytes`);
   const starts = new Int32Array(count);
@@ -65,7 +69,7 @@ export function* nameStarts(raw: Uint8Array): Steps<Int32Array> {
   return starts;
 }
 
-/** The vector of some names. */
+/** Encodes names as a jute vector. */
 export function packNames(names: readonly string[]): Uint8Array {
   const encoder = new TextEncoder();
   const raw = new Uint8Array(names.reduce((most, { length }) => most + INT_BYTES + 3 * length, INT_BYTES));
@@ -85,13 +89,16 @@ export function isAscii(raw: Uint8Array, start: number, end: number): boolean {
   return true;
 }
 
-/** The name that begins there. */
+/** Decodes the name that starts at `start`. */
 export const nameAt = (raw: Uint8Array, start: number): string => utf8.decode(raw.subarray(start, nameEnd(raw, start)));
 
 export class PackedNames implements Names {
   readonly raw: Uint8Array;
   readonly #starts: Int32Array;
-  /** For whoever goes through them all, as a filter does: a part of one text is made ten times as quickly as a name is decoded. */
+  /**
+   * The whole vector as one string, created after many reads, such as those of a filter. Slicing this string is ten
+   * times faster than decoding each name.
+   */
   #whole: string | null = null;
   #asked = 0;
 

@@ -1,6 +1,6 @@
 /**
- * A growing list of rows in two typed arrays: whose listing a row is of, and which name in it (-1: its note).
- * Inserting 100,000 rows moves memory and allocates nothing for each row.
+ * A growable list of tree rows in two typed arrays: the ID of each row's listing, and the row's index in that listing
+ * (-1 for the note). Inserting 100,000 rows moves memory but allocates nothing per row.
  */
 
 export class RowList {
@@ -31,12 +31,12 @@ export class RowList {
     this.#length++;
   }
 
-  /** Forgets the last row. */
+  /** Removes the last row. */
   pop(): void {
     this.#length--;
   }
 
-  /** Makes room for `count` rows at `at`; what they are is set next. */
+  /** Inserts `count` uninitialized rows at `at`. The caller must set them next. */
   open(at: number, count: number): void {
     this.#reserve(this.#length + count);
     this.#owners.copyWithin(at + count, at, this.#length);
@@ -55,14 +55,14 @@ export class RowList {
     this.#indices[row] = index;
   }
 
-  /** Rows for the names `from` to `to` (without it) of one listing. */
+  /** Sets consecutive rows to the children `from` (inclusive) to `to` (exclusive) of one listing. */
   setRange(row: number, owner: number, from: number, to: number): void {
     this.#owners.fill(owner, row, row + to - from);
     const indices = this.#indices;
     for (let index = from, at = row; index < to; index++, at++) indices[at] = index;
   }
 
-  /** The row of a name, or -1. */
+  /** Returns the row of a listing's child, or -1 if it has none. */
   find(owner: number, index: number): number {
     const owners = this.#owners;
     const indices = this.#indices;

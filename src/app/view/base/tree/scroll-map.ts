@@ -1,15 +1,15 @@
 /**
- * Scroll positions where there are more pixels than an element can be high (33,554,428 in Chromium). Up to a limit one
- * is the other; above it the bar's position stands for a share of the whole, while small moves (wheel, keys) still move
- * by their own pixels.
+ * Maps scroll positions for content that is taller than an element can be (33,554,428 pixels in Chromium). Up to a
+ * limit, the scroll position equals the content offset. Above the limit, the position is proportional to the offset,
+ * but small steps (wheel, keys) still move the content pixel for pixel.
  */
 
 export const HEIGHT_MAX = 16_000_000;
 
 export class ScrollMap {
-  /** Pixels that all rows would take. */
+  /** The total height of all rows, in pixels. */
   readonly content: number;
-  /** Pixels that the scrolled element has. */
+  /** The actual height of the scrolled element, in pixels. */
   readonly height: number;
   readonly #viewport: number;
 
@@ -31,17 +31,17 @@ export class ScrollMap {
     return Math.min(Math.max(0, offset), this.#contentRange);
   }
 
-  /** Where the bar stands for an offset into the content. */
+  /** Returns the scroll bar position for a content offset. */
   barAt(offset: number): number {
     if (this.height === this.content) return offset;
     return this.#contentRange === 0 ? 0 : (offset / this.#contentRange) * this.#barRange;
   }
 
   /**
-   * The offset into the content after the bar was moved.
+   * Returns the content offset after the scroll bar has moved.
    *
-   * @param bar where it stands now
-   * @param before where it stood, and the offset it stood for
+   * @param bar The new scroll bar position.
+   * @param before The previous position and its content offset.
    */
   offsetAt(bar: number, before: { readonly bar: number; readonly offset: number }): number {
     if (this.height === this.content) return this.clamp(bar);

@@ -1,6 +1,6 @@
 /**
- * Sorts the names of a listing without making strings of them: they are dealt into buckets by their keys (name-keys.ts),
- * and each bucket again, until few are left. Must hold: no step is long, however many there are.
+ * Sorts child names without decoding them to strings. A bucket sort distributes the names by their numeric sort keys,
+ * and repeats on each bucket until the buckets are small. Every step stays short, however many names there are.
  */
 
 import { inParts, STEP_ITEMS, type Steps } from '../steps.ts';
@@ -8,9 +8,9 @@ import { NameKeys, Stage } from './name-keys.ts';
 import { compareNames, sameOrder, type NameOrder } from './name-order.ts';
 import { nameAt, nameStarts, PackedNames, packNames, type Names } from './names.ts';
 
-/** As many places are written to at once as the processor's cache holds. */
+/** The limit keeps the write positions of all buckets within the CPU cache. */
 const BUCKETS_MAX = 1_024;
-/** So many are sorted more quickly by insertion. */
+/** Insertion sort is faster for ranges up to this size. */
 const FEW = 16;
 
 class SortedNames extends PackedNames {
@@ -22,34 +22,39 @@ class SortedNames extends PackedNames {
   }
 }
 
-/** @param raw a vector of names, which is kept @throws NamesError */
+/**
+ * Sorts the names in a jute vector.
+ *
+ * @param raw The vector. The result refers to it without copying.
+ * @throws NamesError if the vector is malformed.
+ */
 export function* sortVector(raw: Uint8Array, order: NameOrder): Steps<Names> {
   const starts = yield* nameStarts(raw);
   yield* new Sorting(raw, starts, { ...order, descending: false }).run();
   return new SortedNames(raw, order.descending ? starts.reverse() : starts, order);
 }
 
-/** The same names in that order; it costs nothing where `sortVector` has put them so. */
+/** Returns the names in the given order. This costs nothing if `sortNameVector` already produced that order. */
 export function* sortNames(names: Names, order: NameOrder): Steps<Names> {
   if (!(names instanceof SortedNames)) return yield* sortVector(packNames([...names]), order);
   return sameOrder(names.order, order) ? names : yield* sortVector(names.raw, order);
 }
 
-/** Names that stand right among all others, and not yet among themselves. */
+/** A range of names that is in the right position as a whole, but is not yet sorted internally. */
 interface Pile {
   readonly from: number;
   readonly to: number;
   readonly stage: number;
-  /** Whether their keys of this stage are read. */
+  /** Whether the keys for this stage have already been read. */
   readonly keyed: boolean;
 }
 
-/** A pile that is being dealt. */
+/** The buckets into which a range is being distributed. */
 interface Buckets {
   readonly lowest: number;
-  /** From a key above the lowest to its bucket. */
+  /** The factor that converts `key - lowest` to a bucket index. */
   readonly scale: number;
-  /** Of each bucket: where its next name goes, and where it ends. */
+  /** The next write position of each bucket. `ends` holds the end positions. */
   readonly next: Int32Array;
   readonly ends: Int32Array;
 }
@@ -93,7 +98,10 @@ class Sorting {
     if (to - from > 1) this.#piles.push({ from, to, stage, keyed });
   }
 
-  /** The children of most wide nodes differ by their numbers alone: then one reading is enough. @returns whether they do */
+  /**
+   * Reads the trailing numbers as keys, and returns whether the names differ only in that number. This is true for most
+   * znodes with many children, and then no other keys need to be read.
+   */
   *#readNumbers(): Steps<boolean> {
     const numberOf = this.#reader.numbersLike(this.#starts[0] ?? 0);
     let alike = true;
@@ -129,7 +137,7 @@ class Sorting {
     for (let i = from; i < to; i++) (ends[(((this.#keys[i] as number) - lowest) * scale) | 0] as number)++;
   }
 
-  /** Gives the buckets their places by what was counted; each is a pile for later. */
+  /** Converts the bucket counts to positions, and queues each bucket for sorting. */
   #layOut({ next, ends }: Buckets, from: number, stage: number): void {
     for (let bucket = 0, at = from; bucket < ends.length; bucket++) {
       const end = at + (ends[bucket] as number);
@@ -139,7 +147,7 @@ class Sorting {
     }
   }
 
-  /** Swaps names into their buckets, in place. @returns whether all are there */
+  /** Swaps a limited number of names into their buckets, in place. Returns true when all names are in their buckets. */
   #moveSome({ lowest, scale, next, ends }: Buckets): boolean {
     let left = STEP_ITEMS;
     for (let bucket = 0; bucket < ends.length; bucket++) {
@@ -163,7 +171,7 @@ class Sorting {
     }
   }
 
-  /** Those that differ by capitals or leading zeros alone. */
+  /** Sorts names whose keys are all equal. Such names differ only in case or in leading zeros. */
   #compareWhole({ from, to }: Pile): void {
     this.#starts
       .subarray(from, to)

@@ -1,14 +1,14 @@
-/** Finding a row by typing the beginning of its name. */
+/** Finds a row when the user types the start of its name. */
 
-/** Keys typed closer together than this belong to one word. */
+/** Keys that are typed within this interval extend the same search text. */
 export const TYPEAHEAD_PAUSE_MS = 700;
 
 /**
- * The row to go to: the next one after `current` whose name begins with `typed`, around the end. One letter typed
- * again and again walks through all names with it.
+ * Finds the next row after `current` whose name starts with `typed`, wrapping around. Repeating one letter cycles
+ * through the names that start with that letter.
  *
- * @param nameOf the name of a row, or null for a row without one
- * @returns -1 when there is none
+ * @param nameOf Returns the name of a row, or null if the row has none.
+ * @returns The row index, or -1 if no row matches.
  */
 export function typeaheadRow(
   count: number,
@@ -18,7 +18,7 @@ export function typeaheadRow(
 ): number {
   const repeated = typed.length > 1 && [...typed].every((letter) => letter === typed[0]);
   const wanted = (repeated ? (typed[0] as string) : typed).toLowerCase();
-  // A longer word may still fit the row it has led to.
+  // A prefix of several letters may still match the current row, so the search starts there.
   const first = wanted.length === 1 ? 1 : 0;
   for (let step = first; step < count + first; step++) {
     const row = (((current + step) % count) + count) % count;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A short word beside something: a state, a kind, a count. */
+/** A short label for a state, a kind or a count. */
 import type { Component } from 'vue';
 
 const { tone = 'neutral', icon = undefined } = defineProps<{

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * One line over everything below it; the slots hold the words and what can be done. What has ended or is degraded is
- * said at once, a note is not.
+ * A full-width banner with slots for its message and its actions. Screen readers announce a warning or danger banner
+ * immediately, but not a note.
  */
 import type { Component } from 'vue';
 

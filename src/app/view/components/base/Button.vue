@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A push button with a text label. `busy` shows a spinner and refuses clicks, keeping the width. */
+/**
+ * A button with a text label. While `busy` is set, the button is disabled and shows a spinner without changing its
+ * width.
+ */
 import type { Component } from 'vue';
 import Spinner from './Spinner.vue';
 

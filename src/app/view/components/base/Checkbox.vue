@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** On or off, with its label beside it and an optional hint below. */
+/** A checkbox with a label and an optional hint below the label. */
 import { Check } from '@lucide/vue';
 import { CheckboxIndicator, CheckboxRoot } from 'reka-ui';
 import { useId } from 'vue';

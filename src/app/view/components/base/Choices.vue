@@ -1,5 +1,8 @@
 <script setup lang="ts" generic="Value extends string | number">
-/** One of a few values, all in sight, in a row. `--chosen-ground` and `--chosen-text` colour the chosen one. */
+/**
+ * A labelled form field that shows its options as a row of radio buttons. The CSS variables `--chosen-ground` and
+ * `--chosen-text` set the background and text colour of the selected option.
+ */
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 import Field from './Field.vue';
 

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The colour that a person gave to a connection. Decorative: the name stands beside it. */
+/**
+ * A dot in the colour of a connection. It is hidden from screen readers, because the connection's name appears next to
+ * it.
+ */
 import type { Profile } from '../../../contract/connections.ts';
 
 const { size = 8 } = defineProps<{ colour: Profile['colour']; size?: number | undefined }>();

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Asks before something that cannot be taken back, or would lose typed text. Cancel has the focus. */
+/**
+ * Asks the user to confirm an action that cannot be undone or that discards typed text. The Cancel button has the
+ * initial focus.
+ */
 import {
   AlertDialogCancel,
   AlertDialogContent,
@@ -19,7 +22,7 @@ const {
 } = defineProps<{
   title: string;
   text: string;
-  /** The word on the button that does it. */
+  /** The label of the confirm button. */
   confirm: string;
   cancel?: string | undefined;
   danger?: boolean | undefined;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The menu that the secondary button or the menu key opens on what is in its slot. */
+/** A context menu for the slot content. It opens on a right click or with the Menu key. */
 import {
   ContextMenuContent,
   ContextMenuItem,

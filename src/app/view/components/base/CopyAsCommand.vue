@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Copies the console's line for what was done by mouse. */
+/** A button that copies the console command equivalent to an action in the UI. */
 import { SquareTerminal } from '@lucide/vue';
 import { useText } from '../../i18n/use-text.ts';
 import Button from './Button.vue';

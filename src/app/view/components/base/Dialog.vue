@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A modal dialog: a heading, a body that scrolls, and buttons in the `footer` slot. Escape and the scrim close it. */
+/**
+ * A modal dialog with a title, a scrolling body and a `footer` slot for buttons. Escape or a click on the backdrop
+ * closes it.
+ */
 import { X } from '@lucide/vue';
 import {
   DialogClose,
@@ -21,7 +24,7 @@ const {
   title: string;
   description?: string | undefined;
   width?: number | undefined;
-  /** A click outside does not close it: for forms with typed text. */
+  /** Whether the dialog stays open on a click outside it. Use this for forms, so that typed text is not lost. */
   persistent?: boolean | undefined;
 }>();
 const open = defineModel<boolean>('open', { required: true });
@@ -33,8 +36,8 @@ const CONTROLS = ['input', 'textarea', 'select', '[role=combobox]', '[role=radio
   .join(', ');
 
 /**
- * To what is marked with `data-first` or the control in it, else to the first thing to fill in or choose; without one to the button that changes
- * nothing, Cancel. Never to the cross.
+ * Focuses the element marked `data-first` (or the control inside it), otherwise the first form control, otherwise the
+ * Cancel button. The close icon never gets the initial focus.
  */
 function focusFirst(event: Event): void {
   event.preventDefault();
@@ -73,7 +76,7 @@ function keepWhenPersistent(event: Event): void {
           <DialogDescription v-if="description" class="description">{{ description }}</DialogDescription>
           <slot />
         </div>
-        <!-- What the last button waits for stays in sight, however long the body is. -->
+        <!-- The confirmation controls are outside the scrolling body, so that they are always visible. -->
         <div v-if="$slots['confirm']" class="consent"><slot name="confirm" /></div>
         <footer v-if="$slots['footer']" ref="footer"><slot name="footer" /></footer>
       </DialogContent>

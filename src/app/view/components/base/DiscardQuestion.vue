@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asked before a dialog is closed over what was typed into it. */
+/** Asks for confirmation before a dialog with unsaved input is closed. */
 import { useText } from '../../i18n/use-text.ts';
 import ConfirmDialog from './ConfirmDialog.vue';
 

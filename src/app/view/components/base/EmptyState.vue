@@ -1,13 +1,16 @@
 <script setup lang="ts">
-/** Nothing here: says why in one line, what to do in another, and offers it in the slot. */
+/**
+ * A placeholder for an empty view. The title says why it is empty, the text suggests a next step, and the slot holds
+ * action buttons.
+ */
 import type { Component } from 'vue';
 import StateDrawing, { type DrawnState } from './StateDrawing.vue';
 
 const { compact = false } = defineProps<{
   icon?: Component | undefined;
-  /** In the icon's place, where it fills a page. */
+  /** An illustration that replaces the icon. Use it when the placeholder fills a page. */
   drawing?: DrawnState | undefined;
-  /** None where the title of the view has said it. */
+  /** Omit the title if the heading of the view already says the same. */
   title?: string | undefined;
   text?: string | undefined;
   compact?: boolean | undefined;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The environment of a connection, in its colour; production is solid red. */
+/** A badge for the environment of a connection. Each environment has its own colour, and production is solid red. */
 import type { Profile } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Badge from './Badge.vue';

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** A failure, whole: what happened, which layer failed, its code, what to try; copyable. The slot offers actions. */
+/**
+ * Shows an error with its message, layer, code and hint, and a button that copies it. The slot holds action buttons.
+ */
 import { Check, CircleX, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { harmless, visible } from '../../../../core/model/visible-text.ts';
@@ -15,23 +17,23 @@ const {
   compact = false,
 } = defineProps<{
   failure: Failure;
-  /** What was being done; the failure's own message is shown below it. */
+  /** Names the operation that failed. The error message is shown below this title. */
   title?: string | undefined;
-  /** One line, for tables and rows. */
+  /** Whether to show the error on a single line, for use in tables and rows. */
   compact?: boolean | undefined;
 }>();
 
 const { t, any, cause: inWords } = useText();
 const copyText = useCopy();
-/** The code in the person's language; the message, which has the details, follows it. */
+/** The translated description of the error code. It is shown before the more detailed message. */
 const known = computed(() => any(`error.${failure.code}`));
-/** The message itself in the person's language, where it is known in parts. */
+/** The translated message, if the error has a translation key and parameters. */
 const reason = computed(() =>
   failure.reason === undefined ? undefined : any(failure.reason.key, failure.reason.params),
 );
 const cause = computed(() => harmless(String(failure.reason?.params['cause'] ?? '')));
 const heading = computed(() => title ?? reason.value ?? known.value ?? inWords(failure.message));
-/** An answer of a server is its code and its path, which are shown anyway: its message would say them again. */
+/** The message of a server error only repeats its code and path, which are shown separately, so it is omitted. */
 const message = computed(() =>
   failure.kind === 'answer' && known.value !== undefined ? undefined : inWords(failure.message),
 );

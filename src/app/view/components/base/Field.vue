@@ -1,12 +1,15 @@
 <script setup lang="ts">
-/** A label above a control, with a hint or a problem below it. The slot gets the ids that tie them together. */
+/**
+ * Wraps a form control with a label above it and a hint or a validation error below it. The slot receives the ids that
+ * link the control to these texts.
+ */
 import { useId } from 'vue';
 
 const { hint = undefined, problem = undefined } = defineProps<{
   label: string;
   hint?: string | undefined;
   problem?: string | undefined;
-  /** The label is spoken and not drawn. */
+  /** Whether the label is visually hidden. Screen readers still announce it. */
   hideLabel?: boolean | undefined;
 }>();
 const id = useId();

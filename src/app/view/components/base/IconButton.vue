@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A button that shows an icon only; its label is spoken and shown as a tooltip, with its keys. */
+/**
+ * A button that shows only an icon. The label is its accessible name, and appears in a tooltip together with the
+ * keyboard shortcut.
+ */
 import type { Component } from 'vue';
 import Tooltip from './Tooltip.vue';
 
@@ -10,7 +13,7 @@ const {
 } = defineProps<{
   icon: Component;
   label: string;
-  /** Key binding as shown to people, e.g. from `useKeys().show(...)`. */
+  /** The keyboard shortcut, formatted for display. */
   keys?: string | undefined;
   size?: 'medium' | 'small' | undefined;
   pressed?: boolean | undefined;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A text field for the path of a file or folder. In the desktop app, a button opens the system's dialog. */
+/** A text field for the path of a file or folder. In the desktop app, a button opens the native file dialog. */
 import { FolderOpen } from '@lucide/vue';
 import { computed, useTemplateRef } from 'vue';
 import { useText } from '../../i18n/use-text.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A drop-down menu under the button in its slot. */
+/** A drop-down menu that opens below the button in its slot. */
 import {
   DropdownMenuContent,
   DropdownMenuItem,

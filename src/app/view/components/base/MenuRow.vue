@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The inside of a menu row: icon or tick, label, key binding. */
+/** The content of a menu item: an icon or a check mark, the label and the keyboard shortcut. */
 import { Check } from '@lucide/vue';
 import type { MenuAction } from './menu-item.ts';
 

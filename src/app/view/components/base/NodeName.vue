@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The name of a node, or a path that ends with it. Where there is no room for all of it, a sequence number stays in sight. */
+/** Shows the name or path of a znode. When the text is truncated, the sequence number at its end stays visible. */
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { nodeName, splitSequence } from '../../../../core/model/zpath.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What the primitives below need from above: the language, and one clock for all tooltips. */
+/** Provides the locale and the shared tooltip delay to the Reka UI components inside it. */
 import { ConfigProvider, TooltipProvider } from 'reka-ui';
 import { useText } from '../../i18n/use-text.ts';
 

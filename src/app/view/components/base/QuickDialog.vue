@@ -1,16 +1,21 @@
 <script setup lang="ts">
-/** A small dialog at the top of the window for something to type and choose from; Escape and a click beside it close it. */
+/**
+ * A small dialog at the top of the window for typing a query and picking a result. Escape or a click outside closes it.
+ */
 import { DialogContent, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui';
 
 const { ownFocus = false } = defineProps<{
-  /** Spoken; what stands in it says the rest. */
+  /** The title for screen readers. It is not displayed. */
   title: string;
-  /** What is in it takes the focus itself. */
+  /** Whether the slot content sets the initial focus itself. */
   ownFocus?: boolean | undefined;
 }>();
 const emit = defineEmits<{
   close: [];
-  /** It has gone, and the focus is about to go back to where it was: `preventDefault` keeps it from that. */
+  /**
+   * Emitted after the dialog has closed, just before the previous focus is restored. Call `preventDefault` to leave the
+   * focus where it is.
+   */
   left: [event: Event];
 }>();
 

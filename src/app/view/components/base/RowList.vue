@@ -1,7 +1,8 @@
 <script setup lang="ts" generic="Item">
 /**
- * The list for many rows: only those on screen, and a few around, are in the document. Arrow, page, Home and End keys
- * ask for another active row; what else keys do, and what a row shows and is called, is the owner's.
+ * A virtualized list: only the visible rows and a few around them are in the DOM. The arrow, Page Up, Page Down, Home
+ * and End keys emit `activate`. The parent component handles all other keys and provides the content and label of each
+ * row.
  */
 import { computed, nextTick, useId, useTemplateRef, watch } from 'vue';
 import { useRowWindow } from '../../base/row-window.ts';
@@ -16,29 +17,31 @@ const {
   steers = true,
 } = defineProps<{
   count: number;
-  /** Pixels of every row, or of each. */
+  /** The row height in pixels, or a function that returns the height of a given row. */
   rowPx: number | ((at: number) => number);
   itemOf: (at: number) => Item;
   /**
-   * A name that stays with the item: then its element does, and the active row takes the focus, for rows with buttons.
-   * Without it elements are used again for other rows, and the list keeps the focus.
+   * Returns a stable key for an item. With it, each item keeps its DOM element and the active row takes the focus,
+   * which rows with buttons need. Without it, elements are reused for other rows and the list itself keeps the focus.
    */
   keyOf?: ((item: Item) => string | number) | undefined;
-  /** The active row, or -1. */
+  /** The index of the active row, or -1 if there is none. */
   active: number;
   label: string;
   role: 'list' | 'listbox' | 'tree';
-  /** What a row is to assistive technology and to the owner's styles, beside its role and place. */
+  /**
+   * Returns extra attributes for a row, such as ARIA states and classes. The list sets the role and position itself.
+   */
   attributes?: ((item: Item, at: number) => Readonly<Record<string, unknown>>) | undefined;
-  /** False where the owner handles the keys that move. */
+  /** Whether the list handles the navigation keys. Set it to false if the parent component handles them. */
   steers?: boolean | undefined;
 }>();
 const emit = defineEmits<{
-  /** A row is to become the active one: by a key, or by being pressed. */
+  /** Asks the parent component to make a row active, after a key press or a click. */
   activate: [at: number];
   click: [item: Item, at: number, event: MouseEvent];
   dblclick: [item: Item, at: number];
-  /** The first and the last row on screen, whenever they change. */
+  /** Emitted with the indexes of the first and last visible rows whenever they change. */
   shown: [first: number, last: number];
 }>();
 
@@ -50,11 +53,11 @@ const view = useRowWindow(scroller, { count: () => count, heights: () => rowPx }
 const rows = computed(() => {
   const { first, end } = view.range.value;
   const places = Array.from({ length: Math.max(0, end - first) }, (_, i) => first + i);
-  // The active row stays where it may have the focus, wherever the list is scrolled to.
+  // The active row may have the focus, so it stays in the DOM even when it is scrolled out of view.
   if (keyOf !== undefined && active >= 0 && active < count && (active < first || active >= end)) places.push(active);
   return places.map((at) => ({ at, item: itemOf(at) }));
 });
-/** Enough that no two rows in the document share an element. */
+/** The number of reusable row elements. It is large enough that no two rendered rows share an element. */
 const elements = computed(() => Math.max(64, 2 ** Math.ceil(Math.log2(view.range.value.end - view.range.value.first))));
 const keyFor = (item: Item, at: number): string | number => keyOf?.(item) ?? at % elements.value;
 const heightOf = (at: number): number => (typeof rowPx === 'number' ? rowPx : rowPx(at));
@@ -75,7 +78,7 @@ function onClick(item: Item, at: number, event: MouseEvent): void {
 }
 
 function onKey(event: KeyboardEvent): void {
-  // Keys in a button of a row are the button's.
+  // Ignore key presses that belong to a control inside a row.
   if (
     !steers ||
     event.ctrlKey ||

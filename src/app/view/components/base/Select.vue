@@ -1,5 +1,5 @@
 <script setup lang="ts" generic="Value extends string">
-/** One of a few values. */
+/** A labelled drop-down list for selecting one value. */
 import { Check, ChevronDown } from '@lucide/vue';
 import {
   SelectContent,
@@ -42,7 +42,7 @@ const shown = computed(() => options.find(({ value }) => value === model.value)?
   <Field v-slot="{ id, described }" :label="label" :hint="hint" :problem="problem" :hide-label="hideLabel">
     <SelectRoot v-model="model" :disabled="disabled">
       <SelectTrigger :id="id" class="select" :class="size" :aria-describedby="described" :aria-label="label">
-        <!-- Its own text would be the one it was chosen by, in another language perhaps. -->
+        <!-- SelectValue would keep the label from the time of selection, which is stale after a language change. -->
         <SelectValue class="truncate">{{ shown }}</SelectValue>
         <ChevronDown :size="14" aria-hidden="true" />
       </SelectTrigger>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Work of unknown length. Decorative: say what is running beside it, or in `label`. */
+/**
+ * An indeterminate progress indicator. Describe the running operation next to it or in `label`, because the spinner
+ * itself has no text.
+ */
 const { size = 14, label = undefined } = defineProps<{ size?: number | undefined; label?: string | undefined }>();
 </script>
 
@@ -17,7 +20,7 @@ const { size = 14, label = undefined } = defineProps<{ size?: number | undefined
   border-right-color: transparent;
   border-radius: 50%;
   opacity: 0.75;
-  /* In steps: where no graphics processor draws, sixty frames a second slow the work that is waited for. */
+  /* The animation runs in steps because, without a GPU, 60 frames per second would slow down the running operation. */
   animation: turn 0.8s steps(12) infinite;
 }
 

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /**
- * Two panes with a divider that pointer and arrow keys move. `v-model` is the size of the pane named by `of`, which is
- * asked for by it alone: in pixels it keeps them when the window grows, else it is a percentage of the whole. A collapsed
- * second pane leaves the first alone, still mounted.
+ * Two panes with a divider that can be dragged or moved with the arrow keys. `v-model` is the size of the pane named by
+ * `of`, either in pixels (kept when the window grows) or as a percentage. With `single`, the second pane is removed and
+ * the first stays mounted.
  */
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui';
 import { computed, onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from 'vue';
 
-/** What one press of an arrow key moves the divider by. */
+/** The distance that the divider moves on one press of an arrow key. */
 const KEY_PX = 16;
-/** Smaller differences come from rounding. */
+/** Size changes up to this amount are rounding errors and are ignored. */
 const NOTICED = { '%': 0.05, px: 0.5 } as const;
 
 const {
@@ -24,7 +24,7 @@ const {
   label: string;
   of?: 'first' | 'second' | undefined;
   unit?: '%' | 'px' | undefined;
-  /** Of the pane named by `of`, in its unit. */
+  /** The minimum size of the pane named by `of`, in `unit`. */
   min?: number | undefined;
   max?: number | undefined;
   single?: boolean | undefined;
@@ -35,7 +35,10 @@ const frame = useTemplateRef<HTMLElement>('frame');
 const framePx = ref<number>(1_000);
 const keyStep = computed(() => (KEY_PX / Math.max(KEY_PX, framePx.value)) * 100);
 
-/** The other pane takes what is left. */
+/**
+ * Returns the size props of a pane. Only the pane named by `of` has a set size, and the other fills the remaining
+ * space.
+ */
 function sizeOf(pane: 'first' | 'second'): Record<string, unknown> {
   if (pane === of) return { defaultSize: size.value, minSize: min, maxSize: max, sizeUnit: unit };
   return unit === 'px' ? { minSize: 10 } : { minSize: 100 - max };
@@ -109,7 +112,7 @@ onBeforeUnmount(() => observer.disconnect());
   background: var(--focus);
 }
 
-/* Wider than the line, for the pointer; never longer, which would make what is around it scroll. */
+/* Widens the divider's hit area. It must not become longer than the divider, or the container would scroll. */
 .handle.horizontal::after {
   inset: 0 -3px;
 }

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The one drawing for states: a lens over three nodes. Dashed where nothing is, broken where the way is lost, locked where it is denied. */
+/**
+ * An illustration of a magnifying glass over three znodes. It is dashed for `empty`, has broken links for `lost`, and
+ * shows a padlock for `denied`.
+ */
 export type DrawnState = 'whole' | 'empty' | 'lost' | 'denied';
 
 defineProps<{ state: DrawnState }>();

@@ -1,5 +1,5 @@
 <script setup lang="ts" generic="Value extends string">
-/** One of two or three ways, side by side in a bar of tools; its label is only spoken. */
+/** A compact toolbar control that switches between two or three modes. Its label is for screen readers only. */
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 
 defineProps<{

@@ -1,5 +1,5 @@
 <script setup lang="ts" generic="Value extends string">
-/** A row of tabs over panels. Each panel is a slot named after its tab; only the active one is mounted. */
+/** A tab bar with one panel per tab. Each panel is a slot named after its tab, and only the active panel is mounted. */
 import type { Component } from 'vue';
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui';
 
@@ -7,7 +7,7 @@ export interface TabEntry<V extends string> {
   readonly value: V;
   readonly label: string;
   readonly icon?: Component | undefined;
-  /** Shown small beside the label. */
+  /** A short text shown in small type next to the label. */
   readonly note?: string | undefined;
 }
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A word of ZooKeeper's that not everybody knows. It looks like the text around it but for a dotted line, and its
- * sentence (i18n/en/words.ts) comes on hovering, and with the keyboard's focus, where it is also spoken.
+ * Marks a ZooKeeper term with a dotted underline. Its definition appears in a tooltip on hover or keyboard focus, and
+ * screen readers announce it.
  */
 import type { word as words } from '../../i18n/en/words.ts';
 import { useText } from '../../i18n/use-text.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One line of text (or several, with `rows`), labelled, with a hint or a problem. */
+/** A labelled text input with an optional hint or validation error. With `rows`, it is a multi-line text area. */
 import { computed, ref } from 'vue';
 import Field from './Field.vue';
 
@@ -18,18 +18,18 @@ const {
   mono?: boolean | undefined;
   rows?: number | undefined;
   disabled?: boolean | undefined;
-  /** Offered by the browser while typing. */
+  /** Values that the browser suggests while the user types. */
   suggestions?: readonly string[] | undefined;
 }>();
 const model = defineModel<string>({ required: true });
-/** A number field gives numbers to v-model, whatever its type says. */
+/** Converts the value to a string, because `v-model` produces numbers for an input of type `number`. */
 const text = computed({ get: () => model.value, set: (typed: string | number) => (model.value = String(typed)) });
 const input = ref<HTMLInputElement | HTMLTextAreaElement | null>(null);
 
 defineExpose({
   focus: () => input.value?.focus(),
   select: () => input.value?.select(),
-  /** Focuses with the caret behind the text, for typing on. */
+  /** Focuses the field and places the caret at the end of the text. */
   focusEnd: () => {
     const { value: element } = input;
     element?.focus();

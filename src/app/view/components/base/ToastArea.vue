@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Short messages, spoken politely; failures stay until dismissed. They have a place of their own: nothing that is typed or read lies under them. */
+/**
+ * Shows toasts in a polite ARIA live region. Errors stay until the user dismisses them. Toasts have their own area, so
+ * they cover no other content.
+ */
 import { CircleCheck, CircleX, Info, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
@@ -9,7 +12,7 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ErrorNote from './ErrorNote.vue';
 
 const { floats = false } = defineProps<{
-  /** In the corner of the window, where it has no column for them. */
+  /** Whether the toasts float in a corner of the window, for layouts that have no column for them. */
   floats?: boolean | undefined;
 }>();
 const store = useToastsStore();
@@ -112,7 +115,7 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
   overflow-wrap: anywhere;
 }
 
-/* A long action stands below the text. */
+/* A long action label wraps onto a line below the text. */
 .said {
   display: flex;
   flex-wrap: wrap;

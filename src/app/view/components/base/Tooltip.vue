@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Text shown beside its one child after a moment of hovering, or at once on keyboard focus. */
+/** A tooltip for its single child element. It appears after a short hover, or immediately on keyboard focus. */
 import { TooltipContent, TooltipPortal, TooltipRoot, TooltipTrigger } from 'reka-ui';
 
 const { side = 'bottom', keys = undefined } = defineProps<{
@@ -10,7 +10,7 @@ const { side = 'bottom', keys = undefined } = defineProps<{
 </script>
 
 <template>
-  <!-- A menu that closes gives the focus back: that is no question what the button is. -->
+  <!-- A closing menu returns the focus to its button, which must not open the tooltip. -->
   <TooltipRoot ignore-non-keyboard-focus>
     <TooltipTrigger as-child>
       <slot />

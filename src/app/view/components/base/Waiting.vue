@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** In the place of what is still being read. */
+/** A spinner with a text, shown in place of content that is still loading. */
 import { useText } from '../../i18n/use-text.ts';
 import Spinner from './Spinner.vue';
 

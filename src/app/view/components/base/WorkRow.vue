@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Something that was done to nodes, in the list beside its details: what, where and when. The slot has its figures. */
+/** A list row for a job or a history operation, with its kind, path and time. The slot holds its state and counts. */
 import { useFormat } from '../../i18n/use-format.ts';
 
 const { share = null } = defineProps<{
@@ -9,7 +9,7 @@ const { share = null } = defineProps<{
   nowMs: number;
   chosen: boolean;
   undone?: boolean;
-  /** How far it has come, in percent. */
+  /** The progress in percent, or null for no progress bar. */
   share?: number | null;
 }>();
 const { dateTime, shortTime } = useFormat();

@@ -1,8 +1,8 @@
-/** A failure as plain text, for the clipboard: everything that helps somebody else to understand it. */
+/** Formats an error as plain text for the clipboard, with all the details that a bug report needs. */
 
 import type { Failure } from '../../../contract/shapes.ts';
 
-/** @param doing what was being done, if known */
+/** @param operation Describes the operation that failed, if it is known. */
 export function failureText(failure: Failure, doing?: string): string {
   const lines = [
     ...(doing === undefined ? [] : [doing]),

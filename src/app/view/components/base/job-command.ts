@@ -1,9 +1,12 @@
-/** A job as a line of the console. */
+/** Converts a job to the equivalent console command. */
 
 import type { AnyTransferWork, TransferPolicy, TransferSide } from '../../../contract/jobs.ts';
 import { asCommand } from '../../../../core/model/as-command.ts';
 
-/** @returns null where no command does exactly the same: chosen nodes, other rules, another ensemble */
+/**
+ * @returns The command, or null if no command does exactly the same. That is the case for a job with selected znodes,
+ *   unsupported options or two ensembles.
+ */
 export function commandOfJob(work: AnyTransferWork): string | null {
   if (work.kind === 'undo' || ('only' in work && work.only != null)) return null;
   if (work.kind === 'delete') return work.ephemerals ? asCommand.on('deleteall', [work.path]) : null;

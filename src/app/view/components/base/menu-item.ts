@@ -1,4 +1,4 @@
-/** What a menu shows, the same for drop-down and context menus. */
+/** The menu item types that drop-down menus and context menus share. */
 
 import type { Component } from 'vue';
 
@@ -7,16 +7,16 @@ export interface MenuAction {
   readonly id: string;
   readonly label: string;
   readonly icon?: Component | undefined;
-  /** Key binding, shown at the right. */
+  /** The keyboard shortcut, shown at the right. */
   readonly keys?: string | undefined;
   readonly danger?: boolean | undefined;
   readonly disabled?: boolean | undefined;
-  /** A tick in front: the one chosen of several. */
+  /** Whether the item has a check mark, which shows that it is the selected option. */
   readonly checked?: boolean | undefined;
   readonly run: () => void;
 }
 
-/** What a screen reader is told of a row with a place for a tick: whether it is there. */
+/** Returns the ARIA attributes of a checkable menu item, or an empty object for any other item. */
 export function tickOf({ checked }: MenuAction): {
   readonly role?: 'menuitemcheckbox';
   readonly 'aria-checked'?: boolean;

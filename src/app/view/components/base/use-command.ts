@@ -1,4 +1,4 @@
-/** Registers what a component does for a command while it is mounted (and, under KeepAlive, active). */
+/** Registers a command handler while the component is mounted and, inside KeepAlive, active. */
 
 import { onActivated, onBeforeUnmount, onDeactivated, onMounted } from 'vue';
 import { useCommandsStore, type CommandHandler, type CommandId } from '../../stores/commands.ts';

@@ -1,9 +1,12 @@
-/** The way to the clipboard: it says that something was copied, and that the browser refused. */
+/** Copies text to the clipboard and reports success or failure in a toast. */
 
 import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 
-/** @returns copies a text and tells whether it did; `said` is null where the button itself shows it */
+/**
+ * @returns A function that copies a text and resolves to true on success. Pass null as `successMessage` if the button
+ *   shows its own confirmation.
+ */
 export function useCopy(): (text: string, said?: string | null) => Promise<boolean> {
   const { t } = useText();
   const toasts = useToastsStore();

@@ -1,14 +1,14 @@
 /**
- * Does what was chosen in a menu when the menu is gone. Must hold: the menu has given the focus back by then, so that
- * a dialog which the choice opens keeps the focus, and returns it to where the menu was opened.
+ * Runs the selected menu action after the menu has closed and restored the focus. A dialog that the action opens then
+ * keeps the focus, and later returns it to the element that opened the menu.
  */
 
 import type { MenuAction } from './menu-item.ts';
 
 export interface MenuChoice {
-  /** An item was chosen. */
+  /** Records the item that the user selected. */
   readonly choose: (item: MenuAction) => void;
-  /** The menu gives the focus back now. */
+  /** Schedules the selected action. Call this when the menu is about to restore the focus. */
   readonly closed: () => void;
 }
 
@@ -21,7 +21,7 @@ export function useMenuChoice(): MenuChoice {
     closed() {
       const item = chosen;
       chosen = null;
-      // The primitive gives the focus back in a timer of its own, which is set after this was called.
+      // Reka UI restores the focus in a timer that it sets after this call, so the action waits for a second timer.
       if (item !== null) setTimeout(() => setTimeout(() => item.run()));
     },
   };

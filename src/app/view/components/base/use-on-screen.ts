@@ -1,4 +1,7 @@
-/** Whether a component is on screen: a page or tab that was left is kept as it is, and has no reason to ask for anything. */
+/**
+ * Tracks whether a component is on screen. KeepAlive keeps inactive pages and tabs mounted, and they should send no
+ * requests.
+ */
 
 import { onActivated, onBeforeUnmount, onDeactivated, onMounted, ref, type Ref } from 'vue';
 
@@ -13,7 +16,7 @@ export function useOnScreen(): Readonly<Ref<boolean>> {
   return onScreen;
 }
 
-/** Begins something whenever the component comes on screen, and ends it when it leaves. */
+/** Calls `start` whenever the component comes on screen, and `stop` when it is deactivated or unmounted. */
 export function whileOnScreen(begin: () => void, end: () => void): void {
   let on = false;
   const turn = (next: boolean) => (): void => {

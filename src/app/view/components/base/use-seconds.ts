@@ -1,4 +1,4 @@
-/** The wall clock, each second while a component is shown: for what is counted down. */
+/** Provides the current time for countdowns. It updates every second while the window is visible. */
 
 import { onScopeDispose, readonly, ref, type Ref } from 'vue';
 import { windowShown } from '../../base/window-shown.ts';

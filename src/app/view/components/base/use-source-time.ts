@@ -1,4 +1,7 @@
-/** What ages are counted up to: now, or the moment that a data directory shows. */
+/**
+ * Provides the reference time for computing ages: the current time, or the point in time that an opened data directory
+ * shows.
+ */
 
 import { computed, type ComputedRef } from 'vue';
 import { useConnectionsStore } from '../../stores/connections.ts';

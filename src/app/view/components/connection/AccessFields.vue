@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** How the servers are reached: encryption, login, the way there. Each choice shows only what it needs. */
+/** The form fields for encryption, login and route. Each option shows only the fields that it needs. */
 import { X } from '@lucide/vue';
 import type { AccessSecretName } from '../../../contract/access.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -13,7 +13,7 @@ import SettingRow from './SettingRow.vue';
 
 const { problem, kept } = defineProps<{
   problem: (field: string) => string | undefined;
-  /** Passwords that are saved. */
+  /** The names of the passwords that are already saved. */
   kept: readonly AccessSecretName[];
 }>();
 const emit = defineEmits<{ blur: [field: string]; servers: [servers: readonly string[]] }>();
@@ -100,7 +100,10 @@ const hintOf = (name: FileName): string | undefined => {
         :placeholder="placeholder('sasl')"
       />
     </div>
-    <!-- Credentials go with any of these, and who has a digest user looks for it here. -->
+    <!--
+      The credentials fields work with every login method. They appear here because users look for digest credentials
+      under the login setting.
+    -->
     <slot />
   </SettingRow>
   <SettingRow

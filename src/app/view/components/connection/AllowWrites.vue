@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The way on wherever read-only stands in the way: a button that asks, then allows writes for some minutes. Nothing on other connections. */
+/**
+ * A button that allows writes on a read-only connection for a few minutes, after a confirmation. It renders nothing for
+ * a writable connection or a file.
+ */
 import { LockOpen } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The credentials of a connection. A saved secret is never shown: it is kept, replaced by typing, or forgotten. */
+/**
+ * The form fields for the credentials of a connection. A saved secret is never shown. The user can keep, replace or
+ * delete it.
+ */
 import { Plus, Trash2 } from '@lucide/vue';
 import type { Need } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -12,7 +15,7 @@ import { newAuth, type AuthForm } from './draft-form.ts';
 
 const { problem, needs = [] } = defineProps<{
   problem: (field: string) => string | undefined;
-  /** What is not stored, although it was once. */
+  /** The secrets that were saved earlier but are no longer in storage. */
   needs?: readonly Need[] | undefined;
 }>();
 const emit = defineEmits<{ blur: [field: string] }>();

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What a server showed of itself: who it says it is, until when, who signed that, and why it is refused, with the way on. */
+/**
+ * Shows a server's certificate chain with its subjects and expiry dates. For a rejected certificate, it gives the
+ * reason and offers to accept the certificate.
+ */
 import { computed, ref } from 'vue';
 import type { TestStep } from '../../../contract/connections.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -15,7 +18,7 @@ const { date } = useFormat();
 const copied = ref<boolean>(false);
 
 const own = computed(() => report.chain[0]);
-/** The certificate that the problem is about: any of the chain may be out of date. */
+/** The certificate that the problem refers to. Any certificate in the chain can be expired or not yet valid. */
 const culprit = computed(() => {
   const now = Date.now();
   return report.chain.find(({ fromMs, untilMs }) => now < fromMs || now > untilMs) ?? own.value;

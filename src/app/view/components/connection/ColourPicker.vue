@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One of the nine colours of a connection. */
+/** Lets the user select one of the nine connection colours. */
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 import type { Profile } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';

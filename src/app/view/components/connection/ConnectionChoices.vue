@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Connections to tick, each with where it leads and by which way. The model has the places of those that are ticked. */
+/**
+ * A checklist of connections that shows the servers and route of each. The model holds the indexes of the checked
+ * entries.
+ */
 import { computed } from 'vue';
 import type { ImportEntry } from '../../../contract/connection-files.ts';
 import { oneLine } from '../../../../core/model/visible-text.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Makes or edits a saved connection, and tests it layer by layer before anything is saved. */
+/** Creates or edits a saved connection, and can test it step by step before it is saved. */
 import { ChevronRight, Plug, Square } from '@lucide/vue';
 import { CollapsibleContent, CollapsibleRoot, CollapsibleTrigger } from 'reka-ui';
 import { computed, nextTick, onMounted, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue';
@@ -39,7 +39,7 @@ const {
 } = defineProps<{
   draft: ProfileDraft;
   savedAuth: readonly string[];
-  /** Begins at the addresses of servers. */
+  /** Whether to focus the address mappings field on opening. */
   atAddresses?: boolean | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
@@ -55,7 +55,7 @@ const kept = (draft.id === null ? undefined : profiles.byId(draft.id))?.keptSecr
 const form = reactive(formOf(draft, savedAuth, kept));
 const untouched = JSON.stringify(form);
 const problems = computed(() => problemsOf(form));
-/** Fields that were left: their problems are shown. After an attempt to save, all are. */
+/** The fields that have lost focus. Only they show errors until the user tries to save. */
 const left = reactive(new Set<string>());
 const attempted = ref<boolean>(false);
 const whyBad = usePathProblem();
@@ -66,7 +66,7 @@ const saveFailure = shallowRef<Failure | null>(null);
 const test = useConnectionTest();
 const { idle, planned } = useTestByItself(form, test);
 const pasted = usePasted(form);
-/** Credentials whose secret was saved and is not there: a host without a keychain forgets them when it ends. */
+/** Saved secrets that are now missing. A host without a keychain loses them when it exits. */
 const needs = shallowRef<readonly Need[]>([]);
 const body = useTemplateRef<HTMLElement>('body');
 const addresses = useTemplateRef<InstanceType<typeof TextField>>('addresses');
@@ -79,7 +79,7 @@ function problem(field: string): string | undefined {
 }
 
 const connectHint = computed(() => {
-  // The address that a new connection begins with hides the placeholder.
+  // The default address of a new connection hides the placeholder, so show a hint instead.
   if (draft.id === null && form.connectString === newDraft().connectString) return t('connection.connectStringHintNew');
   const read = readConnectString(form.connectString);
   if (!read.ok) return t('hint.checkConnectString');
@@ -88,7 +88,7 @@ const connectHint = computed(() => {
   return t('connection.connectStringHintChroot', { servers, chroot: read.chroot });
 });
 
-/** @returns the draft, or null after showing what is wrong */
+/** Returns the draft if the form is valid. Otherwise shows the errors and returns null. */
 function checked(): ProfileDraft | null {
   attempted.value = true;
   if (problems.value.size === 0) return draftOfForm(form);
@@ -107,7 +107,7 @@ async function runTest(): Promise<void> {
   if (ready !== null) await test.run(ready);
 }
 
-/** One that is open already gets a new session where its settings call for that. */
+/** Opens the connection. If it is already open, it gets a new session when the new settings require one. */
 async function open(profileId: string): Promise<void> {
   const present = connections.list.find((state) => state.profileId === profileId);
   await workbench.openProfile(profileId);
@@ -131,17 +131,17 @@ async function save(andOpen: boolean): Promise<void> {
 }
 
 onMounted(async () => {
-  // Behind the dialog's own focus.
+  // The timer makes this run after the dialog has set its own initial focus.
   if (atAddresses)
     setTimeout(() => {
       addresses.value?.focusEnd();
       (addresses.value?.$el as HTMLElement | undefined)?.scrollIntoView({ block: 'center' });
     });
-  // What is saved is only a hint in the fields: a failure is told when the connection is opened.
+  // This only affects placeholders, so errors are ignored. Opening the connection reports them.
   if (draft.id !== null) needs.value = await secrets.needsOf(draft.id).catch(() => []);
 });
 
-/** Production is looked at more often than it is changed: a new connection starts read-only there, until somebody chooses. */
+/** A new production connection defaults to read-only until the user sets that checkbox explicitly. */
 const choseWriting = ref<boolean>(draft.id !== null);
 watch(
   () => form.environment,
@@ -151,7 +151,7 @@ watch(
   },
 );
 
-/** Servers stand below each other in no connect string: Enter saves, as in every other field. */
+/** Makes Enter save the form, as in the other fields. A connect string never contains line breaks. */
 function submit(event: KeyboardEvent): void {
   event.preventDefault();
   void save(true);
@@ -162,7 +162,7 @@ function leaveServers(): void {
   left.add('connectString');
 }
 
-/** The chroot stays. */
+/** Replaces the servers in the connect string and keeps its chroot. */
 function takeServers(servers: readonly string[]): void {
   const before = readConnectString(form.connectString);
   form.connectString = servers.join(',') + ((before.ok ? before.chroot : null) ?? '');

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The environment as a row of choices in its colours; production says what it means. */
+/** Lets the user select the environment of a connection. For production, a hint explains the consequences. */
 import type { Profile } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Choices from '../base/Choices.vue';

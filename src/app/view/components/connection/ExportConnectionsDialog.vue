@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Hands saved connections over as a file for a team. Local ensembles are of no use to others. */
+/**
+ * Exports saved connections to a file for sharing with a team. Local ensembles are excluded, because other users cannot
+ * reach them.
+ */
 import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { connectionFiles } from '../../stores/connection-files.ts';

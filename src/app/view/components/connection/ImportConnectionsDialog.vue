@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Takes connections from a file, a pasted text, or another tool on this machine; shows them before anything is saved. */
+/**
+ * Imports connections from a file, from pasted text or from another tool on this machine. It shows a preview before
+ * anything is saved.
+ */
 import { FolderOpen } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
@@ -20,7 +23,7 @@ const { t, count } = useText();
 const toasts = useToastsStore();
 
 const pasted = ref<string>('');
-/** A content, or the name of an installed file. */
+/** The content to import, or the path of another tool's configuration file. */
 const input = shallowRef<Blob | string>('');
 const chosen = ref<number[]>([]);
 const withPasswords = ref<boolean>(true);

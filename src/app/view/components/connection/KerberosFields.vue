@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Says who would log in by Kerberos, and to whom. With a ticket and the usual names there is nothing to fill in. */
+/**
+ * The Kerberos settings of a connection, with the client and server principals that would be used. A user with a ticket
+ * and the default principal names needs to fill in nothing.
+ */
 import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef, watch, watchEffect } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -11,7 +14,7 @@ import { useLookup } from './use-lookup.ts';
 
 const USUAL_PRINCIPAL = 'zookeeper/_HOST';
 
-/** @property problem of the server principal */
+/** @property problem The validation error of the server principal. */
 defineProps<{ problem: string | undefined }>();
 const emit = defineEmits<{ blur: [] }>();
 const form = defineModel<KerberosForm>({ required: true });
@@ -43,7 +46,7 @@ const {
 );
 watch(() => [form.value.keytab, form.value.principal, form.value.configFile], runSoon);
 run();
-// Somebody comes back from kinit.
+// Check again when the window regains focus, because the user may have just run kinit.
 window.addEventListener('focus', run);
 onBeforeUnmount(() => window.removeEventListener('focus', run));
 

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Which cluster and namespace, and what is there to connect to. The cluster is asked only when somebody says so. */
+/**
+ * The Kubernetes settings of a connection, with a button that finds ZooKeeper servers. The cluster is queried only when
+ * the user clicks that button.
+ */
 import { Check, Search } from '@lucide/vue';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
 import type { KubeServers } from '../../../contract/access-lookups.ts';
@@ -15,7 +18,7 @@ import { useLookup } from './use-lookup.ts';
 
 const USUAL_KUBECONFIG = '~/.kube/config';
 
-/** @property problem of the namespace */
+/** @property problem The validation error of the namespace. */
 defineProps<{ problem: string | undefined }>();
 const emit = defineEmits<{ blur: []; servers: [servers: readonly string[]] }>();
 const form = defineModel<KubernetesForm>({ required: true });
@@ -42,7 +45,10 @@ contexts.run();
 watch(() => form.value.kubeconfig, contexts.runSoon);
 watch(form, servers.clear, { deep: true });
 
-/** The context is saved by its name: tomorrow another cluster may be the current one. One that somebody chose stays. */
+/**
+ * The form is prefilled with the name of the current context, because another context may be current later. A context
+ * that the user selected is not replaced.
+ */
 let suggested = '';
 watch(known, (all) => {
   if (form.value.context !== suggested) return;

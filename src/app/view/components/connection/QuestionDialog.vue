@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One question that is asked on the way to a server. It goes away by itself when it is answered elsewhere or taken back. */
+/**
+ * Shows a prompt that occurs while connecting, such as an SSH password or host key prompt. The dialog closes when the
+ * prompt is answered elsewhere or cancelled.
+ */
 import { computed, ref } from 'vue';
 import { harmless } from '../../../../core/model/visible-text.ts';
 import type { Question } from '../../../contract/questions.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks for the secrets of a connection that are not stored, before it is opened. */
+/** Prompts for the secrets that a connection needs but that are not stored, before the connection is opened. */
 import { computed, reactive, ref, watch } from 'vue';
 import type { Need } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -19,7 +19,10 @@ const { t } = useText();
 const secrets = useSecretsStore();
 const profiles = useProfilesStore();
 const keeping = useKeepingStore();
-/** What it needs may well be stored: the passphrase was put off. */
+/**
+ * Whether the password store is locked. If so, the secrets may be stored after all, and the user has not yet entered
+ * the passphrase.
+ */
 const locked = computed(() => keeping.state?.locked === true);
 watch(locked, (is) => {
   if (!is) secrets.lookAgain();

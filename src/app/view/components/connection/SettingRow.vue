@@ -1,5 +1,8 @@
 <script setup lang="ts" generic="Value extends string">
-/** A setting of a connection: its name at the left, a few choices, and below them what the chosen one needs. */
+/**
+ * One connection setting, with its label on the left and a row of options. The slot holds the fields for the selected
+ * option.
+ */
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 
 const { options } = defineProps<{

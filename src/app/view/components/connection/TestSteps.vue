@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The layers of a connection test as they are walked: each with its state, time, and what to try where it failed. Of several
- * servers, those that hold nothing to learn take one line.
+ * Shows the steps of a connection test as they run, each with its state, its duration and a hint if it failed. When
+ * there are several servers, a server with nothing new to report takes one line.
  */
 import { CircleCheck, CircleMinus, CircleX, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
@@ -25,13 +25,13 @@ const {
 } = defineProps<{
   steps: readonly TestStep[];
   running: boolean;
-  /** The test itself could not run. */
+  /** The error that prevented the test itself from running. */
   failure: Failure | null;
-  /** The layers that there will be: their place is kept before anything was tried. */
+  /** The steps that the test will run. They are shown as placeholders before it starts. */
   planned?: readonly TestStep['step'][];
-  /** Says when it begins, while nothing was tried. */
+  /** The text shown before the test starts, which says when it will start. */
   idle?: string | undefined;
-  /** Whether TLS can be turned on from here. */
+  /** Whether to offer a button that turns on TLS. */
   offersTls?: boolean;
 }>();
 const emit = defineEmits<{ accept: [server: string, fingerprint: string]; useTls: [] }>();
@@ -51,7 +51,7 @@ const verdict = computed(() => {
   return { tone, text: t(tone === 'warning' ? 'connection.testWarned' : 'connection.testPassed') };
 });
 
-/** What was seen. */
+/** Returns the translated text of what the step found. */
 function wordsOf({ said, detail }: TestStep): string {
   if (said === null) return cause(detail);
   const { key, values } = said;
@@ -203,7 +203,7 @@ ol + ol {
   grid-template-columns: 18px minmax(112px, auto) minmax(0, 1fr) 60px;
 }
 
-/* Servers below each other, as in a table. */
+/* Consecutive one-line servers have no gap between them, like table rows. */
 ol:has(.brief) + ol:has(.brief) {
   margin-top: 0;
   padding-top: 0;

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** In the place of everything a connection would show: what stands between it and its servers, layer by layer, and what can be done. */
+/**
+ * Replaces the content of a connection that cannot reach its servers. It shows which connection step fails and what the
+ * user can do.
+ */
 import { Pencil, Plug, RotateCw, Square } from '@lucide/vue';
 import { computed, onBeforeUnmount, onMounted, ref } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
@@ -33,7 +36,7 @@ const test = useConnectionTest();
 const busy = ref<boolean>(false);
 
 const profile = computed(() => profiles.byId(connection.profileId));
-/** The ensemble as a whole, unless the reason lies with this connection alone. */
+/** Describes the health of the ensemble, unless the cause is specific to this connection. */
 const title = computed(() => {
   const view = connection.needsPerson ? null : ensembles.of(connection.connectionId);
   return view?.health.tone === 'bad' ? line(view) : t('workbench.waitingTitle');
@@ -44,12 +47,15 @@ async function runTest(): Promise<void> {
   if (profile.value !== undefined) await test.run(draftOf(profile.value));
 }
 
-/** What this connection does anyway, again and again: only told by its layers. */
+/**
+ * Runs the test automatically if that is safe. The test only repeats what the connection already retries, but reports
+ * each step.
+ */
 function look(): void {
   if (profile.value !== undefined && isHarmless(profile.value)) void runTest();
 }
 
-/** There is no session yet that could be lost. */
+/** Reopens the connection without a confirmation, because there is no session to lose yet. */
 async function tryNow(): Promise<void> {
   busy.value = true;
   try {
@@ -62,7 +68,7 @@ async function tryNow(): Promise<void> {
   }
 }
 
-/** It is saved where everything else of the connection is. */
+/** Opens the connection dialog with the certificate added, so that the user saves it with the other settings. */
 function accept(server: string, fingerprint: string): void {
   const { tls = null } = profile.value?.access ?? {};
   if (profile.value === undefined || tls === null) return;
@@ -120,7 +126,7 @@ onBeforeUnmount(() => cluster.leave(connection.connectionId));
   outline-offset: -2px;
 }
 
-/* In the middle, and from the top where there is more than fits. */
+/* Centres the content, or aligns it to the top if it overflows. */
 .content {
   width: 100%;
   max-width: 560px;

@@ -1,7 +1,7 @@
 /**
- * The access settings of a connection as the dialog edits them. In: what is saved. Out: what is to be saved, with the
- * passwords that were typed, and what is wrong. Pure. Must hold: a saved password is never here; an empty field keeps it
- * while it belongs to the same file or user.
+ * Converts a connection's access settings to and from the form in the connection dialog, and validates that form. The
+ * form never contains a saved password. An empty password field keeps the saved password as long as its file or user is
+ * unchanged.
  */
 
 import type { Access, AccessSecretName, KerberosAccess, KubernetesAccess } from '../../../contract/access.ts';
@@ -29,9 +29,9 @@ export interface AccessForm {
   kubernetes: KubernetesForm;
   sshDestination: string;
   sshPort: string;
-  /** A line each: `name = address`. */
+  /** The address mappings, one `name = address` per line. */
   addresses: string;
-  /** Typed now. */
+  /** The passwords that the user has typed into the form. */
   passwords: Record<AccessSecretName, string>;
 }
 
@@ -70,7 +70,7 @@ export function accessFormOf({ tls, sasl, ssh, addresses, kerberos, kubernetes }
 
 const filledIn = (text: string): string | null => (text.trim() === '' ? null : text.trim());
 
-/** An empty field is left to the system. */
+/** Converts empty fields to null, which selects the system's default. */
 export const kerberosOfForm = ({ principal, keytab, serverPrincipal, configFile }: KerberosForm): KerberosAccess => ({
   principal: filledIn(principal),
   keytab: filledIn(keytab),
@@ -78,14 +78,14 @@ export const kerberosOfForm = ({ principal, keytab, serverPrincipal, configFile 
   configFile: filledIn(configFile),
 });
 
-/** An empty field is left to kubectl. */
+/** Converts empty fields to null, which selects kubectl's default. */
 export const kubernetesOfForm = ({ context, namespace, kubeconfig }: KubernetesForm): KubernetesAccess => ({
   context: filledIn(context),
   namespace: filledIn(namespace),
   kubeconfig: filledIn(kubeconfig),
 });
 
-/** Only for a form without problems. */
+/** Converts the form to access settings. The form must be valid. */
 export function accessOfForm(form: AccessForm): Access {
   const { encryption, login, way } = form;
   return {
@@ -111,7 +111,10 @@ export function accessOfForm(form: AccessForm): Access {
   };
 }
 
-/** What each password belongs to, to tell whether a saved one still fits. */
+/**
+ * Returns the file, user or host that each password belongs to. A saved password is valid only while this value is
+ * unchanged.
+ */
 function subjects(access: Access): Record<AccessSecretName, string | null> {
   const { tls, sasl, ssh } = access;
   return {
@@ -123,7 +126,7 @@ function subjects(access: Access): Record<AccessSecretName, string | null> {
   };
 }
 
-/** The passwords to save: typed ones, and null for those that are kept and belong to nothing any more. */
+/** Returns the passwords to save. A null value deletes a saved password whose file, user or host has changed. */
 export function passwordsOfForm(
   form: AccessForm,
   before: Access,
@@ -152,7 +155,7 @@ function addressLines(
     });
 }
 
-/** By the name of the field. */
+/** Returns the validation errors, keyed by field name. */
 export function accessProblems(form: AccessForm): Map<string, Problem> {
   const problems = new Map<string, Problem>();
   if (form.login === 'sasl' && form.saslUser.trim() === '')

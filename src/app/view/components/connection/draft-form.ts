@@ -1,7 +1,6 @@
 /**
- * A connection as the dialog edits it: every field as its control holds it. In: a draft. Out: the draft that is saved,
- * and what is wrong with each field. Pure. Must hold: a secret that was saved is never here; it is kept, replaced or
- * forgotten.
+ * Converts a profile draft to and from the form in the connection dialog, and validates that form. The form never
+ * contains a saved secret, but it can keep, replace or delete one.
  */
 
 import type { Access, AccessSecretName } from '../../../contract/access.ts';
@@ -15,27 +14,27 @@ import type { TextParams } from '../../i18n/use-text.ts';
 import { schemeProblem } from './scheme-problem.ts';
 
 export interface AuthForm {
-  /** For the list on screen. */
+  /** The key of this entry in the rendered list. */
   readonly key: number;
   id: string | null;
-  /** `digest`, or `other` with the name in `schemeName`. */
+  /** For any scheme except `digest`, this is `other` and `schemeName` holds the name. */
   scheme: 'digest' | 'other';
   schemeName: string;
   user: string;
-  /** What was typed now; empty leaves what is saved. */
+  /** The secret that the user has typed. An empty string keeps the saved secret. */
   secret: string;
-  /** A secret is saved for it. */
+  /** Whether a secret is saved for these credentials. */
   saved: boolean;
-  /** The saved secret is to be forgotten. */
+  /** Whether to delete the saved secret. */
   forget: boolean;
 }
 
 export interface DraftForm {
   id: string | null;
   access: AccessForm;
-  /** As saved: what passwords belong to. */
+  /** The access settings as they are saved. The saved passwords belong to the files and users named here. */
   readonly before: Access;
-  /** Passwords of the access settings that are saved. */
+  /** The names of the access passwords that are saved. */
   readonly kept: readonly AccessSecretName[];
   name: string;
   group: string;
@@ -55,12 +54,11 @@ export interface Problem {
   readonly params?: TextParams;
 }
 
-/** What is wrong, by field; credentials by `auth.<key>.<field>`. */
+/** Validation errors keyed by field name. Errors in credentials use the key `auth.<key>.<field>`. */
 export type Problems = ReadonlyMap<string, Problem>;
 
 let lastKey = 0;
 
-/** Fresh credentials. */
 export function newAuth(): AuthForm {
   return {
     key: ++lastKey,
@@ -75,8 +73,8 @@ export function newAuth(): AuthForm {
 }
 
 /**
- * @param savedAuth ids of the credentials whose secret is saved
- * @param kept passwords of the access settings that are saved
+ * @param savedAuth The ids of the credentials whose secret is saved.
+ * @param kept The names of the access passwords that are saved.
  */
 export function formOf(
   draft: ProfileDraft,
@@ -88,7 +86,7 @@ export function formOf(
     access: accessFormOf(draft.access),
     before: draft.access,
     kept,
-    // A name that came from the servers goes with them.
+    // A name that was derived from the servers is left empty, so that it follows changes to the servers.
     name: draft.name === nameOfServers(draft.connectString) ? '' : draft.name,
     group: draft.group ?? '',
     colour: draft.colour,
@@ -110,7 +108,7 @@ export function formOf(
   };
 }
 
-/** The draft to save. Only for a form without problems. */
+/** Converts the form to the draft that is saved. The form must be valid. */
 export function draftOfForm(form: DraftForm): ProfileDraft {
   const accessSecrets = passwordsOfForm(form.access, form.before, form.kept);
   return {
@@ -148,7 +146,6 @@ const RANGES = {
   juteMaxBuffer: [1_024, 2_147_483_647],
 } as const;
 
-/** What is wrong with a form. */
 export function problemsOf(form: DraftForm): Problems {
   const problems = new Map<string, Problem>();
   if (form.name.trim().length > NAME_MAX)
@@ -182,13 +179,14 @@ function checkAuth(entry: AuthForm, problems: Map<string, Problem>): void {
   } else if (entry.user.includes(':')) {
     problems.set(at('user'), { key: 'connection.problem.colon' });
   }
-  // Without a secret that is stored, credentials that were saved are asked for when the connection is opened.
+  // Only new credentials need a secret here. Saved credentials prompt for a missing secret when the connection is
+  // opened.
   if (entry.scheme === 'digest' && entry.secret === '' && entry.id === null) {
     problems.set(at('secret'), { key: 'connection.problem.secret' });
   }
 }
 
-/** A connection has the colour of its environment until it is given another. */
+/** The default colour of a connection in each environment. */
 export const ENVIRONMENT_COLOURS = {
   production: 'red',
   staging: 'yellow',

@@ -1,18 +1,21 @@
 /**
- * When a connection test may begin by itself. Pure. Must hold: it asks nobody anything, shows nobody a password, and goes
- * to no server but those that a person has typed to their end.
+ * Decides when a connection test may start automatically. An automatic test must not prompt the user, send a password,
+ * or contact a server whose address is only partly typed.
  */
 
 import type { ProfileDraft } from '../../../contract/connections.ts';
 
-/** No login that may be refused once too often, no SSH that asks for a passphrase, no certificate of one's own. */
+/**
+ * Returns true if the connection uses no login (failed attempts could lock the account), no tunnel (it could prompt for
+ * a passphrase) and no client certificate.
+ */
 export const isHarmless = ({ access, auth }: Pick<ProfileDraft, 'access' | 'auth'>): boolean =>
   (access.ssh ?? access.kubernetes ?? access.sasl ?? access.kerberos ?? access.tls?.certificateFile ?? null) === null &&
   auth.length === 0;
 
 /**
- * Whether each server has a port of four digits or more: `10.0.0.1` may become `10.0.0.12`, and `zk:21` is on its way to
- * `zk:2181`.
+ * Returns true if every server has a port of four or five digits. Otherwise the user may still be typing: `10.0.0.1`
+ * may become `10.0.0.12`, and `zk:21` may become `zk:2181`.
  */
 export function isTypedWhole(connectString: string): boolean {
   const [servers = ''] = connectString.split('/');
@@ -22,6 +25,6 @@ export function isTypedWhole(connectString: string): boolean {
     .every((server) => /[^:]:\d{4,5}$/.test(server));
 }
 
-/** What of a draft a test goes by, as text: another name is no other test. */
+/** Serializes the fields of a draft that affect the test. Drafts with the same key need no new test. */
 export const testedPart = ({ connectString, connectTimeoutMs, access, accessSecrets, auth }: ProfileDraft): string =>
   JSON.stringify([connectString, connectTimeoutMs, access, accessSecrets, auth]);

@@ -1,17 +1,17 @@
-/** A connection test as it is read: which servers are worth their lines, and what it comes to. In: the steps. Pure. */
+/** Groups the steps of a connection test by server for display, and computes the overall result. */
 
 import type { TestStep } from '../../../contract/connections.ts';
 
-/** A server in one line: it can be reached, or fails as another one did. */
+/** A one-line result for a server that is reachable, or that fails with an error already shown for another server. */
 export interface BriefServer {
   readonly outcome: 'ok' | 'failed';
-  /** Of the failure. */
+  /** The error code, or null if the server is reachable. */
   readonly code: string | null;
   readonly tookMs: number;
 }
 
 export interface TestedServer {
-  /** Null for what was tried on one of them, which comes last. */
+  /** Null for the steps that are not specific to one server. That group comes last. */
   readonly server: string | null;
   readonly entries: readonly TestStep[];
   readonly brief: BriefServer | null;
@@ -30,7 +30,11 @@ export function serversOf(steps: readonly TestStep[]): TestedServer[] {
     });
 }
 
-/** @param told codes of failures that stand in full already */
+/**
+ * Returns a one-line summary, or null if the server's steps must be shown in full.
+ *
+ * @param reportedCodes The error codes that are already shown in full. This function adds to the set.
+ */
 function briefOf(entries: readonly TestStep[], told: Set<string>): BriefServer | null {
   if (
     entries.some(
@@ -53,16 +57,22 @@ function briefOf(entries: readonly TestStep[], told: Set<string>): BriefServer |
 
 export interface TestVerdict {
   readonly tone: 'ok' | 'warning' | 'failed';
-  /** The layer where it ends. */
+  /** The step at which the test failed, or null if it passed. */
   readonly step: TestStep['step'] | null;
 }
 
-/** What fails behind an open port tells more than a server that is down; the later here, the more. */
+/**
+ * Decides which failure to report, in ascending priority. A failure behind an open port is more informative than a
+ * server that is down.
+ */
 const LATER_STEPS: readonly TestStep['step'][] = ['session', 'tls', 'auth', 'root'];
-/** A port that wants TLS shows it only when a session is asked for. */
+/** Blames the TLS step for TLS errors. A port that requires TLS reveals this only in the session step. */
 const blamedStep = ({ step, failure }: TestStep): TestStep['step'] => (failure?.layer === 'tls' ? 'tls' : step);
 
-/** Of a test that has ended. One server of several that cannot be reached is a warning: the session was opened on another. */
+/**
+ * Returns the result of a finished test. If one of several servers is unreachable, that is only a warning, because the
+ * session was opened on another server.
+ */
 export function verdictOf(steps: readonly TestStep[]): TestVerdict {
   const [failed] = steps
     .filter(({ outcome }) => outcome === 'failed')
@@ -77,7 +87,7 @@ export function verdictOf(steps: readonly TestStep[]): TestVerdict {
   };
 }
 
-/** Those that failed at some layer of their own. */
+/** Returns the servers for which at least one step failed. */
 export const failedServers = (steps: readonly TestStep[]): string[] => [
   ...new Set(steps.flatMap(({ server, outcome }) => (server !== null && outcome === 'failed' ? [server] : []))),
 ];

@@ -1,4 +1,4 @@
-/** Runs the connection test of the dialog: the steps as they are told, and a way to stop. */
+/** Runs a connection test that can be stopped, and exposes its steps as they are reported. */
 
 import { onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { ProfileDraft, TestStep } from '../../../contract/connections.ts';
@@ -14,7 +14,7 @@ export function useConnectionTest() {
   const failure = shallowRef<Failure | null>(null);
   const ran = ref<boolean>(false);
   let abort: AbortController | null = null;
-  /** What was tested last, as text. */
+  /** The key of the draft that was tested last. */
   let tested = '';
 
   async function run(draft: ProfileDraft): Promise<void> {
@@ -43,7 +43,7 @@ export function useConnectionTest() {
     abort?.abort();
   }
 
-  /** Takes away what was found, unless it was found of this draft: answers of another server would stand beside a new one. */
+  /** Clears the results unless they belong to this draft, so that old results never appear next to new settings. */
   function forgetOther(draft: ProfileDraft | null): void {
     if (!ran.value || (draft !== null && testedPart(draft) === tested)) return;
     stop();

@@ -1,4 +1,4 @@
-/** Something that a dialog asks of the app. Must hold: only the answer to the last question counts. */
+/** Runs a backend request for a dialog. Only the response to the latest request is used. */
 
 import { onBeforeUnmount, shallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
@@ -6,7 +6,10 @@ import { failureOf } from '../../stores/backend.ts';
 
 const TYPING_PAUSE_MS = 500;
 
-/** `run` asks now and keeps the last answer meanwhile; `runSoon` forgets that, and asks after a pause in typing. */
+/**
+ * `run` sends the request now and keeps the previous result until the response arrives. `runDebounced` clears the
+ * result and sends the request after a pause in typing.
+ */
 export function useLookup<Result>(ask: (signal: AbortSignal) => Promise<Result>) {
   const result = shallowRef<Result | null>(null);
   const failure = shallowRef<Failure | null>(null);

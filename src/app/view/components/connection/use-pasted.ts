@@ -1,4 +1,7 @@
-/** Takes what was pasted into the field of servers into the form, says what it took, and can take it back. */
+/**
+ * Fills the connection form from text that is pasted into the servers field. It describes which settings were applied,
+ * and can undo them.
+ */
 
 import { computed, shallowRef, watch } from 'vue';
 import { readConnectString } from '../../base/connect-string.ts';
@@ -14,7 +17,7 @@ export function usePasted(form: DraftForm) {
     readonly before: Touched;
     readonly wasSuggested: boolean;
   } | null>(null);
-  /** The servers of a new connection are still those it began with, and nobody has typed there. */
+  /** True while a new connection still has its default servers and the user has not edited them. */
   let suggested = form.id === null;
   watch(
     () => form.connectString,
@@ -22,7 +25,7 @@ export function usePasted(form: DraftForm) {
     { flush: 'sync' },
   );
 
-  /** @returns whether anything in the text is for a connection */
+  /** @returns Whether the text contained any connection settings. */
   function take(text: string): boolean {
     const pasted = readPasted(text);
     if (pasted === null) return false;
@@ -35,8 +38,8 @@ export function usePasted(form: DraftForm) {
   }
 
   /**
-   * A paste event. Servers go in as in any text field, but replace a suggestion whole: it is selected, and the browser
-   * pastes over it, so that its own undo brings it back.
+   * Handles a paste event. A plain server list is pasted normally, except that it replaces the default servers
+   * completely. The default is selected first and the browser pastes over it, so that the browser's undo restores it.
    */
   function onPaste(event: ClipboardEvent): void {
     const text = event.clipboardData?.getData('text/plain') ?? '';
@@ -46,14 +49,14 @@ export function usePasted(form: DraftForm) {
     const plain = readConnectString(text).ok && !text.includes('\n');
     if (!replacesAll && (plain || connectStringIn(text) !== null)) return;
     if (plain) {
-      // A lone word over a part that somebody selected is for that part: another host, another port.
+      // A single word pasted over a selection replaces only that selection, such as a host or a port.
       if (suggested && (chosen === 0 || /[:,/]/.test(text))) field.select();
     } else if (take(text)) {
       event.preventDefault();
     }
   }
 
-  /** What was typed, or came without a paste event. */
+  /** Handles settings that were typed, or inserted without a paste event. */
   function onLeave(): void {
     if (!readConnectString(form.connectString).ok) take(form.connectString);
   }
@@ -65,7 +68,7 @@ export function usePasted(form: DraftForm) {
     taken.value = null;
   }
 
-  /** What was taken, or null when nothing was. */
+  /** Describes the applied settings, or is null if none were applied. */
   const note = computed(() => (taken.value === null ? null : noteOn(taken.value.pasted)));
 
   return { note, onPaste, onLeave, undo };
@@ -87,7 +90,7 @@ function applyPasted(form: DraftForm, pasted: Pasted): void {
   if (pasted.juteMaxBuffer !== null) form.juteMaxBuffer = String(pasted.juteMaxBuffer);
 }
 
-/** What was taken from a text, and how much was left, in sentences. */
+/** Describes which settings were applied from the pasted text and how many were ignored. */
 function noteOn(pasted: Pasted): string {
   const { t, count } = useText();
   const passwords = Object.keys(pasted.secrets).length;
@@ -113,5 +116,5 @@ function noteOn(pasted: Pasted): string {
   return sentences.join(' ');
 }
 
-/** Without Vue's proxies, which cannot be cloned. */
+/** Returns a deep copy without Vue's proxies, which `structuredClone` cannot clone. */
 const plain = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;

@@ -1,6 +1,6 @@
 /**
- * Begins the test of the connection dialog after a pause in typing, where that is harmless. Must hold: servers that nobody
- * typed here, as those of a link from elsewhere, are not reached before somebody asks for it.
+ * Starts the connection test automatically after a pause in typing, if that is safe. Servers that the user did not
+ * type, such as those from an external link, are contacted only on request.
  */
 
 import { computed, onBeforeUnmount, watch, type ComputedRef } from 'vue';
@@ -14,9 +14,9 @@ const PAUSE_MS = 1_000;
 const FIRST_STEPS = { direct: 'name', ssh: 'tunnel', kubernetes: 'kubernetes' } as const;
 
 export interface TestByItself {
-  /** Says when the test begins. */
+  /** The text that tells the user when the test will start. */
   readonly idle: ComputedRef<string>;
-  /** The layers that it will have. */
+  /** The steps that the test will run. */
   readonly planned: ComputedRef<readonly TestStep['step'][]>;
 }
 

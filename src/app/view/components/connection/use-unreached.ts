@@ -1,6 +1,6 @@
 /**
- * Whether a connection was never there since it was opened: nothing of it can be looked at, and the middle of the window
- * says why. Servers of this app say themselves why they do not answer.
+ * Tracks whether a connection has never reached a server since it was opened, so that the main area can explain why.
+ * Local ensembles are excluded, because they report their own failures.
  */
 
 import { computed, onBeforeUnmount, ref, watch, type Ref } from 'vue';
@@ -8,7 +8,7 @@ import type { ConnectionState } from '../../../contract/connections.ts';
 import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
 import { listLocalEnsembles } from '../../stores/local-servers.ts';
 
-/** Most servers answer sooner. */
+/** Most servers respond within this time. */
 const SHOWN_AFTER_MS = 1_000;
 
 export function useUnreached(connection: () => ConnectionState | undefined): Readonly<Ref<boolean>> {

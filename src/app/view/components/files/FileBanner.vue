@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Over an opened file: what it is, what it cannot do, and where to go with it. */
+/** The banner above an opened file. It describes the file and its limitations, and offers to compare or copy it. */
 import { FileText, FolderInput, GitCompare } from '@lucide/vue';
 import { computed } from 'vue';
 import type { StillSource } from '../../../contract/sources.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A file on the machine where Zooscope runs: typed, chosen with the system's dialog where there is one, brought by the
- * browser, or of the folder for exports.
+ * A field for a file on the machine that runs Zooscope. The user can type the path, use the native file dialog (desktop
+ * app), upload a file (browser), or pick one from the exports folder.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -16,7 +16,7 @@ import { pickFile } from '../node/files.ts';
 
 const { mode, folders = false } = defineProps<{ mode: 'open' | 'save'; folders?: boolean }>();
 const file = defineModel<string>({ required: true });
-/** `replace` reports whether the user has already agreed to replace the file, so that nobody is asked twice. */
+/** `replace` reports whether the user has already agreed to replace the file, so that the user is not asked twice. */
 const emit = defineEmits<{ replace: [agreed: boolean] }>();
 const { t } = useText();
 const { bytes, dateTime, number } = useFormat();
@@ -30,13 +30,13 @@ const problem = ref<string>('');
 const hasDialog = computed(() => app.info?.host === 'electron');
 const uploads = computed(() => mode === 'open' && app.info?.host === 'web');
 const downloads = computed(() => mode === 'save' && app.info?.host === 'web');
-/** How much of a file has come from the browser; null: none is on its way. */
+/** The upload progress from 0 to 1, or null if no upload is running. */
 const arrived = ref<number | null>(null);
 let stop: AbortController | null = null;
 const recent = computed(() => found.value?.files.slice(0, SHOWN_MAX) ?? []);
 
 let agreed: string | null = null;
-/** It was agreed for that file only. */
+/** The user's consent to overwrite applies only to the file that it was given for. */
 watch(file, (now) => {
   if (agreed === null || now === agreed) return;
   agreed = null;
@@ -56,7 +56,11 @@ async function browse(what: typeof mode | 'folder'): Promise<void> {
   }
 }
 
-/** Brings a file from the browser's machine. @param chosen null: none was chosen */
+/**
+ * Uploads a file from the browser's machine.
+ *
+ * @param selected The file, or null if the user cancelled the selection.
+ */
 async function bring(chosen: File | null): Promise<void> {
   if (chosen === null || arrived.value !== null) return;
   stop = new AbortController();
@@ -73,7 +77,7 @@ async function bring(chosen: File | null): Promise<void> {
 const upload = async (): Promise<void> => bring(await pickFile());
 onBeforeUnmount(() => stop?.abort());
 
-/** The window does not take what this field has taken. */
+/** Accepts a dropped file. Calling `preventDefault` stops the window's drop handler from also opening it. */
 function onDrop(event: DragEvent): void {
   const [brought] = event.dataTransfer?.files ?? [];
   if (uploads.value && brought !== undefined) {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The status line of an opened file: which one it is, and how much is in it. */
+/** The status bar of an opened file, with its path, znode count, size and format. */
 import { Lock } from '@lucide/vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import type { StillSource } from '../../../contract/sources.ts';

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Asks for an export, and goes through it to its end: how far it is, what is wrong with it, and a way to stop. */
+/**
+ * Prompts for an export file and reads it completely. The dialog shows progress and errors, and the user can cancel.
+ */
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -12,7 +14,7 @@ import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import FileField from './FileField.vue';
 
-/** @property file opened at once: somebody has chosen it already */
+/** @property file A file that the user has already selected, which is opened immediately. */
 const { file } = defineProps<{ file: string | null }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
@@ -25,7 +27,7 @@ const failure = shallowRef<Failure | null>(null);
 const running = shallowRef<AbortController | null>(null);
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
-/** @param edited the person says that it was changed on purpose */
+/** @param edited Whether the user has confirmed that the file was edited on purpose. */
 async function begin(edited: boolean): Promise<void> {
   const name = typed.value.trim();
   if (name === '' || running.value !== null) return;

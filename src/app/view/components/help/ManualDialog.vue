@@ -18,7 +18,7 @@ const app = useAppStore();
 const article = useTemplateRef<HTMLElement>('article');
 const markdown = shallowRef<string>('');
 const failure = shallowRef<Failure | null>(null);
-/** The locations that led to the current one, which is the last. */
+/** The navigation history. The last entry is the current location. */
 const trail = shallowRef<readonly ManualLocation[]>([]);
 
 async function show(next: readonly ManualLocation[]): Promise<void> {

@@ -21,7 +21,7 @@ const TAGS: Readonly<Record<string, string>> = {
 };
 const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" };
 
-/** marked escapes inline text for HTML, and Vue would escape it a second time. */
+/** The `marked` library escapes inline text for HTML, and Vue would escape it a second time. */
 const unescapeHtml = (text = ''): string =>
   text.replace(/&(amp|lt|gt|quot|#39);/g, (entity, name: string) => ENTITIES[name] ?? entity);
 

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What was overwritten and deleted from here, newest first; the nodes as they were; undo. Of all, or of one node. */
+/**
+ * Lists the operations made from this app, newest first, with the previous state of their znodes and an undo button. It
+ * covers either all znodes or a single one.
+ */
 import { History as HistoryIcon, Trash2 } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
@@ -22,7 +25,10 @@ import OperationDetail from './OperationDetail.vue';
 import OperationRow from './OperationRow.vue';
 
 const { of = undefined } = defineProps<{
-  /** One node only, as in the node view: then there is no search, and what is chosen on the page of History stays. */
+  /**
+   * Limits the history to one znode, as in the node view. The filter is then hidden, and the selection on the History
+   * page is not affected.
+   */
   of?: { readonly profileId: string; readonly path: string } | undefined;
 }>();
 const { t, count } = useText();

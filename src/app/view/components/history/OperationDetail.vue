@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What one operation took: the nodes, the chosen one as it was beside what stands there now, and undo. */
+/**
+ * Shows the znodes that one operation changed, compares the selected znode's previous and current state, and offers
+ * undo.
+ */
 import { Undo2 } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
@@ -33,11 +36,14 @@ const failure = shallowRef<Failure | null>(null);
 const chosen = ref<number>(0);
 const was = shallowRef<TransferNode | null>(null);
 const now = shallowRef<TransferNode | null>(null);
-/** Its id alone: the rest changes with every request, those made here too. */
+/**
+ * Only the id is tracked, because the rest of the connection state changes with every request, including the requests
+ * made here.
+ */
 const connectionId = computed(
   () => connections.list.find(({ profileId }) => profileId === operation.profileId)?.connectionId,
 );
-/** What is there now can be read, and is read again with another session. */
+/** The session for reading the znode's current state. A new session triggers another read. */
 const session = computed(() => connections.standing.get(connectionId.value ?? ''));
 const onScreen = useOnScreen();
 const entry = computed<HistoryEntry | undefined>(() => page.value?.entries.find(({ index }) => index === chosen.value));
@@ -55,7 +61,10 @@ async function more(): Promise<void> {
 }
 void more();
 
-/** Reloads the entries after an undo. A second partial undo leaves the state as it is. */
+/**
+ * Reloads the entries after an undo. A second partial undo does not change the state, so the undo count is watched in
+ * that case.
+ */
 watch(
   () => (operation.state === 'partly' ? history.undoCounts.get(operation.operationId) : operation.state),
   async () => {
@@ -68,7 +77,7 @@ let asked = 0;
 watch(
   [entry, session, onScreen],
   async ([at, stands, shown], [before]) => {
-    // What was read stays in sight while there is no session.
+    // Keep showing the loaded values while there is no session.
     if (!shown || (at === before && stands === undefined)) return;
     const mine = ++asked;
     was.value = null;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One operation in the list of History. */
+/** One operation in the history list. */
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import type { HistoryOperation } from '../../stores/history.ts';
@@ -29,7 +29,7 @@ const app = useAppStore();
 </template>
 
 <style scoped>
-/* Gives way first. */
+/* The ensemble name shrinks first when space runs out. */
 .ensemble {
   flex-shrink: 1000;
   min-width: 24px;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks before something is put back: what, and what becomes of nodes that somebody has changed since. */
+/** Confirms an undo, and asks how to handle znodes that have changed since the operation. */
 import { computed, ref } from 'vue';
 import { isTyped, visible } from '../../../../core/model/visible-text.ts';
 import { nodeName } from '../../../../core/model/zpath.ts';
@@ -32,13 +32,13 @@ const { busy, failure, attempt } = useAttempt();
 const name = computed(() => nodeName(operation.path) || '/');
 const connection = computed(() => connections.byId.get(connectionId));
 const nodes = computed(() => indexes?.length ?? operation.nodes);
-/** The entries of a job or an undo can be of any action. */
+/** Whether the operation can mix creates, updates and deletes, as a job or an undo can. */
 const isMixed = computed(() => operation.kind === 'transfer' || operation.kind === 'undo');
 const summary = computed(() =>
   operation.kind === 'create' ? 'undoCreated' : isMixed.value ? 'undoMixed' : 'undoText',
 );
 const mayRecreate = computed(() => operation.kind === 'delete' || (isMixed.value && operation.job !== 'setAcl'));
-/** More than one node on production: the name has to be typed, as for everything that goes down a subtree. */
+/** To undo more than one znode on production, the user must type the znode's name, as for every recursive operation. */
 const asksName = computed(() => connection.value?.environment === 'production' && nodes.value > 1);
 const may = computed(
   () => connection.value?.readOnly === false && (!asksName.value || isTyped(typed.value, name.value)),

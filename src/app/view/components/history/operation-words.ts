@@ -1,17 +1,17 @@
-/** What an operation of History did, as its row and its detail say it. */
+/** Formats the name and path of a history operation for its list row and its detail view. */
 
 import { visible } from '../../../../core/model/visible-text.ts';
 import { nodeName } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { HistoryOperation } from '../../stores/history.ts';
 
-/** A key of `history.kinds`. */
+/** Returns the operation's translation key under `history.kinds`. */
 function kindOf({ kind, below, renamedTo }: HistoryOperation): HistoryOperation['kind'] | 'deleteBelow' | 'rename' {
   if (renamedTo !== undefined) return 'rename';
   return kind === 'delete' && below === true ? 'deleteBelow' : kind;
 }
 
-/** A job has the name that it has among the jobs. */
+/** Returns the translated name of an operation. An operation made by a job has the same name as in the job list. */
 export function nameOf(operation: HistoryOperation): string {
   const { t, any } = useText();
   return (

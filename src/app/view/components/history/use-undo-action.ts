@@ -1,4 +1,7 @@
-/** "Undo" on the message that says that something was saved or deleted: at once for one node, with a question for more and on production. */
+/**
+ * Provides the Undo button for the toast that follows a save or a delete. It undoes a single znode immediately, and
+ * asks for confirmation for several znodes or on production.
+ */
 
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -7,7 +10,10 @@ import { useHistoryStore } from '../../stores/history.ts';
 import { useToastsStore, type Toast } from '../../stores/toasts.ts';
 import { useJobEnd } from '../jobs/use-job-end.ts';
 
-/** @returns the action for what was just done to a node, or none where History does not have it */
+/**
+ * @returns A function that gives the undo action for the latest operation on a znode, or undefined if the history has
+ *   no such operation.
+ */
 export function useUndoAction(): (connectionId: string, path: string) => Toast['action'] {
   const { t } = useText();
   const dialogs = useDialogsStore();
@@ -17,7 +23,7 @@ export function useUndoAction(): (connectionId: string, path: string) => Toast['
   const showEnd = useJobEnd();
   return (connectionId, path) => {
     const operation = history.newest;
-    // The newest may have been done elsewhere, at a node of the same path.
+    // The newest operation may concern the same path on another connection.
     if (
       operation === null ||
       operation.path !== path ||

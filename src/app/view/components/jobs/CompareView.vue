@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The differences of a comparison as a tree, both sides of the one that is chosen, and what is ticked applied to one
- * side: by way of a preview.
+ * Shows the differences that a comparison found as a tree, with both sides of the highlighted one. The checked
+ * differences can be applied to either side after a preview.
  */
 import { ArrowLeft, ArrowRight, ChevronDown, ChevronRight, RefreshCw, X } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
@@ -53,7 +53,10 @@ watch(
   () => (closed.value = new Set()),
 );
 
-/** What differs; for a branch that does not differ itself, how many below it do. */
+/**
+ * Describes a row's difference. For a branch that does not differ itself, returns the number of descendants that
+ * differ.
+ */
 function whatOf({ item, below }: DifferenceRow<TransferItem>): string {
   if (item === null) return number(below);
   return item.action === 'change' ? what(item) : t(`jobs.sides.${item.action}`);
@@ -93,7 +96,7 @@ function tickRow({ path }: DifferenceRow<TransferItem>): void {
   if (!hasTickAbove(ticked.value, path)) tick(path, !ticked.value.has(path));
 }
 
-/** Left and Right close and open, the space bar ticks. */
+/** Handles keys: Left and Right collapse and expand a row, Space checks it, and Enter opens it. */
 function onKey(event: KeyboardEvent): void {
   const row = rows.value[active.value];
   if (row === undefined || event.defaultPrevented) return;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The nodes of a job or preview, by action, a page at a time: however many there are, only what is on screen is asked
- * for. Arrow keys move, Enter chooses.
+ * Lists the znodes of a job or a preview, filtered by action. Only the visible pages are loaded. The arrow keys move
+ * the selection, and Enter opens the selected znode.
  */
 import { reactive, ref, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -22,13 +22,16 @@ const {
   chooseFirst = false,
 } = defineProps<{
   jobId: string;
-  /** Null for all. */
+  /** The actions to list, or null for all actions. */
   actions: readonly TransferAction[] | null;
-  /** How actions are called: what is going to be done, what was done, what became of an export, where a node is. */
+  /**
+   * Selects the labels for the actions: planned actions, completed actions, export results, or the side of a comparison
+   * that has the znode.
+   */
   words: 'actions' | 'done' | 'exported' | 'sides';
-  /** Read again when this changes. */
+  /** The list reloads when this value changes. */
   refresh?: number | string | undefined;
-  /** Chooses the first node by itself, so that there is something to see beside the list. */
+  /** Whether to select the first znode automatically, so that the detail pane is not empty. */
   chooseFirst?: boolean | undefined;
 }>();
 const chosen = defineModel<string | null>('chosen', { required: true });
@@ -89,7 +92,6 @@ watch(
   { immediate: true },
 );
 watch(() => refresh, reload);
-/** Asks for the pages of what is on screen. */
 function onShown(first: number, last: number): void {
   void load(Math.floor(first / PAGE));
   if (last < (total.value ?? 0)) void load(Math.floor(last / PAGE));

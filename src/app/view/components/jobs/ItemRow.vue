@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One node of a job: what is done with it, where it is, what differs or why it was left. */
+/** One znode of a job, with its action, its path, and its differences or the reason why it was skipped. */
 import { CircleMinus, CirclePlus, CircleX, Equal, Pencil, SkipForward } from '@lucide/vue';
 import { computed } from 'vue';
 import { harmless, visible } from '../../../../core/model/visible-text.ts';
@@ -66,7 +66,7 @@ const name = computed(() => (item.path === '' ? t('jobs.items.root') : item.path
   color: var(--danger);
 }
 
-/* Where there is no room for both, the parent gives way: the name is what tells rows apart. */
+/* When space runs out, the parent path is truncated first, because the name is what distinguishes the rows. */
 .path {
   display: flex;
   min-width: 0;

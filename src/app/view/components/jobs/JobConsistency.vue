@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Of what moment the result of a job is, what was left out of it, and what to beware of. */
+/** Says whether a job's result is a consistent snapshot, which znodes were skipped, and which warnings apply. */
 import { computed } from 'vue';
 import { cautionWords } from '../../../../core/model/caution-words.ts';
 import { formatId } from '../../../../core/model/zxid.ts';
@@ -14,7 +14,7 @@ const { number } = useFormat();
 const connections = useConnectionsStore();
 
 const READS: ReadonlySet<string> = new Set(['export', 'write', 'move', 'compare']);
-/** What a change under way means differs with what comes of the reading: a file, nodes, a list. */
+/** Selects the wording. The effect of a concurrent change depends on whether the job exports, compares or copies. */
 const kind = computed(() => (job.work.kind === 'export' || job.work.kind === 'compare' ? job.work.kind : 'copy'));
 const zxids = computed(() =>
   job.zxidBefore === null || job.zxidAfter === null
@@ -24,7 +24,10 @@ const zxids = computed(() =>
 const reads = computed(
   () => READS.has(job.work.kind) && !isRunning(job) && (job.zxidBefore !== null || kind.value === 'compare'),
 );
-/** ClickHouse Keeper leaves no trace of a deleted child, and the product of a closed connection is not known. */
+/**
+ * False for ClickHouse Keeper, which leaves no trace of a deleted child, and for a closed connection, whose server
+ * product is unknown.
+ */
 const seesDeletions = computed(() => {
   const { work } = job;
   const sides =
@@ -35,7 +38,10 @@ const seesDeletions = computed(() => {
     return connection !== undefined && connection.product !== 'keeper';
   });
 });
-/** That it is of one moment can only be said where the zxids are known. */
+/**
+ * Whether the result reflects a single point in time. Except in a comparison, this can be claimed only if the zxids are
+ * known.
+ */
 const quiet = computed(
   () => reads.value && seesDeletions.value && job.state === 'done' && (zxids.value !== '' || kind.value === 'compare'),
 );

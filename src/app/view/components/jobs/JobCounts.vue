@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** How many nodes of a job there are of each action; choosing one filters the list. */
+/** Shows the number of znodes for each action of a job. Clicking a count filters the list by that action. */
 import { computed } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -12,7 +12,7 @@ const { number } = useFormat();
 
 const ORDER: readonly TransferAction[] = ['create', 'change', 'remove', 'same', 'leave', 'fail'];
 const shown = computed(() => ORDER.filter((action) => job.counts[action] > 0));
-/** What is the same, or was done without trouble, is only counted. */
+/** The actions whose znodes can be listed. Identical and successfully processed znodes are only counted. */
 const listed = computed<ReadonlySet<TransferAction>>(
   () =>
     new Set(
@@ -67,7 +67,7 @@ function choose(action: TransferAction): void {
   background: var(--bg-hover);
 }
 
-/* Only counted: no frame, and flush with what stands above it where it comes first. */
+/* A count that cannot filter the list has no border. As the first item, it aligns with the content above it. */
 .count:disabled {
   border-color: transparent;
 }

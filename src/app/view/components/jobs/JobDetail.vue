@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One job: how far it is, what it did, what was left, and what can be done with it. */
+/** Shows a job's progress, results and skipped znodes, with the buttons that control it. */
 import { Copy, Download, FolderOpen, Pause, Play, Square, Trash2, Undo2 } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -49,7 +49,7 @@ const toasts = useToastsStore();
 const what = useItemWhat();
 const download = useDownload();
 
-/** Work on one subtree, from nowhere and to nowhere. */
+/** The kinds of job that work on one subtree and have no separate source and target. */
 const ONE_PLACE = { delete: true, setAcl: true, undo: true } as const;
 const REPORT_MAX = 100_000;
 const PAGE = 1_000;
@@ -60,7 +60,7 @@ const command = computed(() => commandOfJob(job.work));
 const isCompare = computed(() => job.work.kind === 'compare');
 const running = computed(() => isRunning(job));
 const hasReport = computed(() => job.counts.leave + job.counts.fail > 0);
-/** What an export takes is created in its file, not in the ensemble. */
+/** An export has its own action labels, because it writes to a file and creates nothing in the ensemble. */
 const words = computed(() => (job.work.kind === 'export' ? 'exported' : 'done'));
 const actions = computed<readonly TransferAction[]>(() => (filter.value === null ? ['leave', 'fail'] : [filter.value]));
 const refresh = computed(() => `${job.state} ${job.counts.leave + job.counts.fail}`);
@@ -97,7 +97,7 @@ function open(item: TransferItem): void {
   workbench.openNode(root.connectionId, below(root.path, item.path), true);
 }
 
-/** What was left or failed, as text: one line for each node. */
+/** Builds a text report with one line for each skipped or failed znode. */
 async function reportText(): Promise<string> {
   const lines: string[] = [];
   for (let from = 0; from < REPORT_MAX; from += PAGE) {

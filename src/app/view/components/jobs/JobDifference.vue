@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Both sides of one node of a job, read when it is chosen. */
+/** Shows both sides of one znode of a job. They are loaded when the znode is selected. */
 import { defineAsyncComponent, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -22,7 +22,7 @@ const {
   path: string | null;
   labelA: string;
   labelB: string;
-  /** Shows what is written on the right of what stands there. */
+  /** Swaps the sides, so that the existing znode is on the left and the znode to be written is on the right. */
   swap?: boolean | undefined;
 }>();
 const { t } = useText();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** How far a job is: a bar where the end is known, the numbers, the node that it is at. */
+/** Shows a job's progress bar, its statistics and the znode that it is processing. */
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';

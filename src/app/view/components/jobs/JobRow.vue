@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One job in the list: what, where, how far. */
+/** One job in the job list, with its kind, paths and progress. */
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';

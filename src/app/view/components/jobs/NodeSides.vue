@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** One node on both sides: data in the diff editor, kind and ACL where they differ. */
+/**
+ * Compares two versions of a znode. The data appears in a diff editor, together with the kind and ACL of each version.
+ */
 import { computed, defineAsyncComponent } from 'vue';
 import { formatAcl } from '../../../../core/model/acl.ts';
 import { hexLines } from '../../editor/value/hex-text.ts';
@@ -37,7 +39,7 @@ const language = computed(() =>
 
 const texts = computed(() =>
   sides.value.map(({ data }) => {
-    // Null, empty and absent have no lines: the labels above tell them apart.
+    // Null data, empty data and a missing znode all give an empty text. The labels distinguish these cases.
     if (data === null || data.length === 0) return '';
     return asText.value ? (readText(data)?.text ?? '') : hexLines(data, HEX_BYTES_MAX);
   }),

@@ -1,16 +1,16 @@
-/** What differs in a node, or why it was left, in the language in force. */
+/** Describes, in the current language, how a job's znode differs or why it was skipped. */
 
 import { useText } from '../../i18n/use-text.ts';
 import type { TransferItem } from '../../stores/jobs.ts';
 
 type DescribedItem = Pick<TransferItem, 'action' | 'differences' | 'reason' | 'message' | 'warnings'>;
 
-/** A text for the list and for the copied report. */
+/** Returns a function that describes an item for the list and for the report. */
 export function useItemWhat(): (item: DescribedItem) => string {
   const { t, any } = useText();
   return ({ action, differences, reason, message, warnings = [] }) => {
     const why = reason === null ? [] : [any(`jobs.reasons.${reason}`) ?? any(`error.${reason}`) ?? message ?? reason];
-    // What was left or failed has its reason; beside a difference, a reason is one more thing to know of it.
+    // A skipped or failed item is described by its reason. For other items, the reason follows the differences.
     const differ = differences.map((difference) => t(`jobs.differences.${difference}`));
     const risks = warnings.map((kind) => t(`jobs.itemWarnings.${kind}`));
     if (action !== 'leave' && action !== 'fail') return [...differ, ...why, ...risks].join(', ');

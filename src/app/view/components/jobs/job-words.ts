@@ -1,38 +1,42 @@
-/** What a job is called, and where it works. */
+/** Derives the kind, locations and counts of a job for display. */
 
 import { visible } from '../../../../core/model/visible-text.ts';
 import { formatId } from '../../../../core/model/zxid.ts';
 import { kindOfWork, nodesWritten, type JobKind, type TransferJob, type TransferSide } from '../../stores/jobs.ts';
 
-/** Whether it writes what a data directory had. */
+/** Returns true if the job restores znodes from a data directory. */
 export const isPutBack = (work: TransferJob['work']): boolean => kindOfWork(work) === 'putBack';
 
 export const kindOfJob = ({ work }: TransferJob): JobKind => kindOfWork(work);
 
-/** Of a job that writes and has ended, those that it wrote; else those that it has looked at. */
+/**
+ * Returns the number of znodes written if the job is a finished write job, and otherwise the number of znodes visited.
+ */
 export const nodesOfJob = (job: TransferJob): number =>
   job.endedAtMs === null || job.work.kind === 'export' || job.work.kind === 'compare' ? job.nodes : nodesWritten(job);
 
-/** Whether a job reached its end without doing all its work. For an undo, a skipped znode is not restored either. */
+/**
+ * Returns true if a job finished without doing all its work. For an undo, a skipped znode counts as unfinished work.
+ */
 export function isIncomplete({ state, counts, work }: TransferJob): boolean {
   return state === 'done' && (counts.fail > 0 || (work.kind === 'undo' && counts.leave > 0));
 }
 
 const fileName = (file: string): string => file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
-/** A path, or the name of a file. */
+/** Returns the znode path of a side, or the file name if the side is an export file. */
 export function placeOf(side: TransferSide): string {
   if (side.kind === 'live') return side.path;
   if (side.at === undefined) return fileName(side.file);
   return `/${side.below}${typeof side.at === 'bigint' ? ` @ ${formatId(side.at)}` : ''}`;
 }
 
-/** The sides by path or file name, source first; for people. */
+/** Formats the paths or file names of a job's sides for display, with the source first. */
 export function pathsOfJob(job: TransferJob): string {
   const places = routeOfJob(job).map(({ place }) => visible(place));
   return (isPutBack(job.work) ? [...new Set(places)] : places).join(job.work.kind === 'compare' ? ' ↔ ' : ' → ');
 }
 
-/** Where a job takes from, and where it writes: the ensemble's name, where one is known, and the path or the file. */
+/** Returns the source and target of a job. Each has an ensemble name, if known, and a path or file name. */
 export function routeOfJob({
   work,
   fromName,
@@ -62,18 +66,21 @@ export function routeOfJob({
   }
 }
 
-/** Whether a job ended, or a preview says that it would, at nodes that differ: the same again would end there again. */
+/**
+ * Returns true if a job failed, or its preview predicts a failure, on znodes that differ. A retry with the same options
+ * would fail again.
+ */
 export const endsAtOthers = ({ failure }: TransferJob): boolean =>
   failure?.code === 'Exists' || failure?.code === 'MoveIncomplete';
 
-/** Where a node of a job is in an ensemble that is written or read; null where the job has only files there. */
+/** Returns the connection and path of the job's root in a live ensemble, or null if the job compares two files. */
 export function nodeOfJob({ work }: TransferJob): { readonly connectionId: string; readonly path: string } | null {
   if (work.kind !== 'compare') return { connectionId: work.connectionId, path: work.path };
   const live = [work.a, work.b].find((side) => side.kind === 'live');
   return live === undefined ? null : { connectionId: live.connectionId, path: live.path };
 }
 
-/** The absolute path of a node that a job names below its root. */
+/** Resolves a path that is relative to the job's root to an absolute path. */
 export function below(root: string, relative: string): string {
   if (relative === '') return root;
   return root === '/' ? `/${relative}` : `${root}/${relative}`;

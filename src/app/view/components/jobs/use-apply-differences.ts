@@ -14,7 +14,7 @@ import type { DifferenceList } from './use-differences.ts';
 
 type CompareWork = Extract<TransferWork, { kind: 'compare' }>;
 
-/** The action of a difference whose znode is missing on the target side. */
+/** Returns the action that a difference has when its znode is missing on the target side. */
 const missing = (to: 'a' | 'b'): 'create' | 'remove' => (to === 'a' ? 'create' : 'remove');
 
 /** Returns a function that writes one znode without a preview and reports the outcome in a toast. */
@@ -67,7 +67,10 @@ export function useApplyDifferences(work: Readonly<Ref<CompareWork | null>>, dif
 
   const applyTicked = (to: 'a' | 'b'): void => void preview(to, checkedNodes.value[to]);
 
-  /** While some differences are not listed, a checked row stands for its whole subtree. */
+  /**
+   * Returns the label of the apply button. If some differences are not listed, a checked row represents its whole
+   * subtree.
+   */
   function applyLabel(to: 'a' | 'b'): string {
     const side = { side: t(`jobs.compare.${to}`) };
     const nodes = checkedNodes.value[to];
@@ -80,7 +83,7 @@ export function useApplyDifferences(work: Readonly<Ref<CompareWork | null>>, dif
     const item = chosenItem.value;
     if (item === null) return;
     const only = nodesOfDifference(items.value, item, missing(to));
-    // Both sides of a single node are on screen: that is its preview.
+    // A single znode needs no preview, because both of its sides are already on screen.
     if (only.length > 1 || production(to)) preview(to, only);
     else await write(toWriteWork(work.value, to, only));
   }

@@ -23,7 +23,9 @@ export function useDifferences(currentJobId: () => string) {
   const chosen = ref<string | null>(null);
   const chosenItem = computed(() => items.value.find(({ path }) => path === chosen.value) ?? null);
 
-  /** All of them up to a bound, or all of the kind that is looked for: the rest is asked for by narrowing. */
+  /**
+   * Loads the differences that match the filter, up to `MAX_TREE_ITEMS`. To see more, the user must narrow the filter.
+   */
   async function load(): Promise<void> {
     failure.value = null;
     items.value = [];

@@ -1,4 +1,7 @@
-/** Taking an export home by the browser. The desktop has no need of it, and only files of the folder for exports are given out. */
+/**
+ * Downloads an export file through the browser. Only files in the exports folder can be downloaded, and the desktop app
+ * does not need this.
+ */
 
 import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
@@ -8,7 +11,7 @@ import { useTransfersStore, type TransferJob } from '../../stores/jobs.ts';
 
 export interface Download {
   readonly isOffered: (job: TransferJob) => boolean;
-  /** Failures are shown. */
+  /** Starts the download. An error is shown in a toast. */
   readonly take: (job: TransferJob) => void;
 }
 

@@ -1,6 +1,6 @@
 /**
- * What is shown of a job that was just started: nothing but a message when it is soon done and nothing was left, else the
- * page of jobs. Whoever copies six nodes stays where they are.
+ * Reports the outcome of a job that has just started. A job that finishes quickly and skips nothing only shows a toast,
+ * so the user stays in the current view. Any other job opens the jobs page.
  */
 
 import { useText } from '../../i18n/use-text.ts';
@@ -13,7 +13,7 @@ import { useDownload } from './use-download.ts';
 
 const SOON_MS = 2_000;
 
-/** @returns waits until it is known which of both, and shows it */
+/** @returns A function that waits briefly for a job to end, and then shows either a toast or the jobs page. */
 export function useJobEnd(): (job: TransferJob) => Promise<void> {
   const { t, count } = useText();
   const activity = useActivityStore();
@@ -21,19 +21,22 @@ export function useJobEnd(): (job: TransferJob) => Promise<void> {
   const transfers = useTransfersStore();
   const download = useDownload();
   const workbench = useWorkbenchStore();
-  /** What is said of a connection stands over that one only: of another one it is for everybody. */
+  /**
+   * A toast that is tied to a connection appears only while that connection is shown. For a hidden connection, the
+   * toast must be global.
+   */
   const isShown = (connectionId: string): boolean => !activity.shown && workbench.shownId === connectionId;
 
   return async ({ jobId, nodesPerSecondMax }) => {
     const late = new Promise<null>((resolve) => {
       setTimeout(() => resolve(null), SOON_MS);
     });
-    // Who asked for a slow one wants to see it.
+    // A rate-limited job opens the jobs page immediately, because the user expects it to be slow.
     const job = nodesPerSecondMax === null ? await Promise.race([transfers.ended(jobId), late]) : null;
     const show = (): void => activity.showJob(jobId);
-    // Who opens the page of jobs next finds this one.
+    // Preselect this job for the next time that the jobs page opens.
     activity.jobId = jobId;
-    // That an export takes no ephemeral nodes was asked for.
+    // An export skips ephemeral znodes as the user requested, so they do not count as a problem.
     const meant = job?.work.kind === 'export' ? (job.leftOut['ephemeral'] ?? 0) : 0;
     if (job?.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > meant)
       return show();

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Confirms a subtree change. A lockout must be acknowledged, and on production the znode's name must be typed. */
+/**
+ * Confirms an ACL change to a subtree. The user must acknowledge a lockout and, on production, type the znode's name.
+ */
 import { computed, ref } from 'vue';
 import { risksLockout } from '../../../../core/model/acl-change.ts';
 import { isTyped, visible } from '../../../../core/model/visible-text.ts';

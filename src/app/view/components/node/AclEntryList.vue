@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One side of a changed ACL. Removed entries are struck through, new ones are bold, and widening ones are tinted. */
+/**
+ * Shows an ACL before or after a change. Removed entries are struck through, new entries are bold, and entries that
+ * widen access are tinted.
+ */
 import { computed } from 'vue';
 import { widensAccess } from '../../../../core/model/acl-comparison.ts';
 import { equalIds, formatAcl, formatPerms, type Acl } from '../../../../core/model/acl.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The paths that a subtree change leaves out together with their descendants, and a field for adding one. */
+/** Lists the subtrees that are excluded from a recursive ACL change, with a field for adding another. */
 import { X } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { readVisible, visible } from '../../../../core/model/visible-text.ts';

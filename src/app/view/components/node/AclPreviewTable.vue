@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The preview of a subtree change, with one row for each distinct pair of ACLs before and after. */
+/** Previews a recursive ACL change, with one row for each distinct pair of old and new ACL. */
 import { TriangleAlert } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';

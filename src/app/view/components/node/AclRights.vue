@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What this session may do by the ACL that was read, and as whom. */
+/** Shows the permissions that the znode's ACL grants to this session, and the session's identities. */
 import { Check, CircleHelp, X } from '@lucide/vue';
 import type { AclValue } from '../../../contract/nodes.ts';
 import { useText } from '../../i18n/use-text.ts';

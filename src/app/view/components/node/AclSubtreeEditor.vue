@@ -46,11 +46,16 @@ const { applying, failure: applyFailure, job, apply } = useApplyAcl();
 
 const SCAN_LIMITS = { nodes: ACL_SCAN_NODES_MAX, groups: ACL_SCAN_GROUPS_MAX };
 
-/** The checkboxes that the user toggled. They outlive edits and rescans, so an exclusion is not silently lost. */
+/**
+ * The state of each checkbox that the user toggled. It survives edits and rescans, so that an exclusion is not silently
+ * lost.
+ */
 const choices = shallowReactive(new Map<string, boolean>());
 const isIncluded = ({ key, denied }: AclChangeGroup): boolean => choices.get(key) ?? !denied;
 const excludePaths = computed(() => acls.doc(connectionId, path)?.excludePaths ?? []);
-/** A path that is typed but not yet excluded blocks the change, because the user may believe that it counts. */
+/**
+ * A path that is typed but not yet added blocks the change, because the user may believe that it is already excluded.
+ */
 const typedPath = ref<string>('');
 const hasTypedPath = computed(() => typedPath.value.trim() !== '');
 const confirming = ref<boolean>(false);
@@ -106,7 +111,7 @@ function confirm(): void {
   void apply(buildSetAclWork({ connectionId, path }, change, included.value, excludePaths.value), total.value);
 }
 
-// A confirmation is valid only for the preview that it was opened on.
+// Close the confirmation dialog when the preview changes, because the user confirms one specific preview.
 watch([preview, canApply], () => (confirming.value = false));
 onBeforeMount(() => void startScan(excludePaths.value));
 </script>

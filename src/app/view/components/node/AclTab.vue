@@ -40,7 +40,7 @@ const { connectionId, path, access, gone } = defineProps<{
   connectionId: string;
   path: string;
   access: NodeAccess;
-  /** The node was deleted, which is said above. */
+  /** Whether the znode has been deleted. The node view already shows a banner for that. */
   gone: boolean;
 }>();
 const { t } = useText();
@@ -50,7 +50,7 @@ const undoAction = useUndoAction();
 
 const doc = computed(() => acls.doc(connectionId, path));
 const base = computed(() => doc.value?.base ?? null);
-/** The ACL that a save replaces. After a conflict, it is the other client's. */
+/** The ACL that a save would replace. After a conflict, this is the ACL that the other client wrote. */
 const current = computed(() => doc.value?.theirs ?? base.value);
 const entries = computed({
   get: () => (doc.value === null ? [] : entriesOf(doc.value)),
@@ -71,7 +71,7 @@ const subtreeChange = computed(() => {
   if (subtreeMode.value === null || session.value === null || blocked.value) return null;
   return { entries: entries.value, mode: subtreeMode.value, identities: session.value };
 });
-/** The assessed edit of this znode alone. It is empty until the edit is valid. */
+/** The assessment of the edit for this znode alone. It is empty until the edit is valid. */
 const changes = computed(() => {
   if (!dirty.value || blocked.value || current.value === null || session.value === null) return [];
   return [{ count: 1, paths: [path], assessment: assessAclChange(current.value.acl, entries.value, session.value) }];
@@ -83,11 +83,13 @@ const canSave = computed(() => {
 const step = ref<'editing' | 'reviewing' | 'confirmingLockout'>('editing');
 let overwriting = false;
 
-/** One entry a line, as zkCli writes them. */
+/** Formats an ACL with one entry per line, in zkCli's syntax. */
 const linesOf = (acl: readonly Acl[]): Uint8Array => fromText(acl.map(formatAcl).join('\n'), false);
 const resolved = computed(() => (session.value ? resolveAuthEntries(entries.value, session.value) : entries.value));
 
-/** `auth` stands for every login of the session, a mistyped one too: the server stores an entry for each. */
+/**
+ * Warns that the server expands an `auth` entry to one entry for every login of the session, including mistyped logins.
+ */
 const manyLogins = computed(() => {
   const logins = (identities.value ?? []).filter((identity) => !/^(?:ip|world):/.test(identity));
   return logins.length > 1 && entries.value.some(({ id }) => id.scheme === 'auth')
@@ -279,7 +281,7 @@ useCommand('save', () => save(false));
 }
 
 .body {
-  /* Labels that are only spoken scroll with it. */
+  /* This makes the absolutely positioned screen-reader labels scroll with the body. */
   position: relative;
   max-width: var(--content-max);
   flex: 1;

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The entries of an ACL as a table: scheme, id, five permissions, order. Used for a node's ACL and for a new node's. */
+/**
+ * Shows or edits the entries of an ACL in a table, with their scheme, id, permissions and order. It serves both
+ * existing and new znodes.
+ */
 import { ArrowDown, ArrowUp, KeyRound, Trash2 } from '@lucide/vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { Perms, type Acl } from '../../../../core/model/acl.ts';
@@ -20,7 +23,7 @@ const {
 } = defineProps<{
   label: string;
   readOnly?: boolean | undefined;
-  /** The session's identities, as `scheme:id`; null when they are not known. */
+  /** The session's identities as `scheme:id`, or null if they are unknown. */
   identities?: readonly string[] | null | undefined;
 }>();
 const acl = defineModel<readonly Acl[]>({ required: true });
@@ -75,7 +78,7 @@ function placeholder(scheme: string): string {
   return any(`node.acl.${scheme}Placeholder`) ?? '';
 }
 
-/** Puts the hash in the place of the password. */
+/** Replaces the plaintext password in a digest entry with its hash. */
 async function hash(index: number): Promise<void> {
   const id = acl.value[index]?.id;
   const typed = id === undefined ? null : passwordIn(id);
@@ -204,7 +207,7 @@ td.scheme {
   width: 96px;
 }
 
-/* In a narrow window the table scrolls, rather than hide who is meant. */
+/* In a narrow window, the table scrolls instead of truncating the id column. */
 td.id {
   min-width: 180px;
 }

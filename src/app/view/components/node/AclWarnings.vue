@@ -1,5 +1,5 @@
 <script setup lang="ts" generic="Change extends AssessedChange">
-/** Warns where an ACL change widens access, and where the session loses ADMIN or READ. */
+/** Shows a warning if an ACL change widens access, or if the session loses the ADMIN or READ permission. */
 import { CircleAlert, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { ANYONE, equalIds } from '../../../../core/model/acl.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A button, for wherever a node is locked, that asks for credentials and tells when the session has them. */
+/**
+ * A button that prompts for credentials when access to a znode is denied. It emits `added` once the session has
+ * credentials that grant access.
+ */
 import { KeyRound } from '@lucide/vue';
 import { computed, reactive, ref, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
@@ -36,7 +39,7 @@ const toasts = useToastsStore();
 const open = ref<boolean>(false);
 const form = reactive({ kind: 'digest' as 'digest' | 'other', scheme: '', user: '', secret: '', keep: false });
 const { busy, failure, attempt } = useAttempt();
-/** They were taken, and the node is as locked as before. */
+/** True if the server accepted the credentials but access to the znode is still denied. */
 const still = ref<boolean>(false);
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
 const isDigest = computed(() => form.kind === 'digest');

@@ -41,7 +41,10 @@ const preview = computed(() => {
   margin-right: var(--s-2);
 }
 
-/* These kinds show a description instead of the value. The second class overrides the table's column colour. */
+/*
+ * For these kinds of value, the cell shows a description instead of the data. The second class overrides the table's
+ * column colour.
+ */
 .value-cell:is(.none, .long, .binary, .denied) {
   color: var(--text-faint);
   font-family: var(--font-ui);

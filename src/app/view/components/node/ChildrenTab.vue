@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The children of a node as a table: what each holds in a line, how large, when changed. A click opens one; with a key
- * held, or on its box, it chooses rows to do something to all of them.
+ * Lists the children of a znode with a value preview, the size and the modification time. A click opens a child. A
+ * click with a modifier key, or on the checkbox, selects rows for a bulk action.
  */
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { joinPath } from '../../../../core/model/zpath.ts';
@@ -33,7 +33,7 @@ import { useNodeAccess } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 
 const ROW_PX = 30;
-/** Those whose keys work on a row; the others are the tree's, or the open node's. */
+/** The commands whose shortcuts apply to a row. Other shortcuts apply to the tree or to the open znode. */
 const OF_ROWS: readonly NodeCommandId[] = ['renameNode', 'deleteNode'];
 
 const {
@@ -43,7 +43,7 @@ const {
 } = defineProps<{
   connectionId: string;
   path: string;
-  /** Grows whenever somebody asks to read again. */
+  /** A counter that increases whenever the user requests a refresh. */
   refreshed?: number | undefined;
 }>();
 const { t, count } = useText();
@@ -57,7 +57,7 @@ const active = ref<number>(-1);
 const list = useTemplateRef<{ scrollTo: (offset: number) => void }>('list');
 
 const names = computed(() => table.names.value ?? []);
-/** Only those that are asked for become strings. */
+/** Returns the names in an inclusive range. Only these names are decoded to strings. */
 function namesFrom(first: number, last: number): string[] {
   const from = Math.max(0, first);
   return Array.from(
@@ -85,13 +85,13 @@ const forChosen = computed(() =>
     access.value.readOnly,
   ),
 );
-/** The first and the last row on screen; others may come to stand there. */
+/** The indexes of the first and last visible rows. The names at these indexes can change without scrolling. */
 const range = shallowRef<readonly [number, number]>([0, -1]);
 watch([names, range], () => table.show(namesFrom(...range.value)));
 const sortable = computed(() => table.count.value <= SORTED_MAX);
 
 function sort(by: Sorting): void {
-  // The largest and the newest are what is looked for.
+  // Size and time sort in descending order first, because users usually look for the largest or newest child.
   const descending = order.value.by === by ? !order.value.descending : by !== 'name';
   order.value = { by, descending };
   if (by !== 'name') table.show(names.value);
@@ -111,7 +111,7 @@ function onClick(name: string, at: number, event: MouseEvent): void {
   if (!chosen.click(at, event)) open(name, false);
 }
 
-/** Commands of a node mean the chosen ones, else the one that the keyboard is on. */
+/** Runs a znode command on the selected rows, or on the active row if none is selected. */
 function onCommand(event: KeyboardEvent): boolean {
   if (chosen.names.value.length > 0 && pressOnChosen(event, forChosen.value)) return true;
   const command = commandFor(event, isMac, ['tree', 'global']);
@@ -271,7 +271,7 @@ watch(
 
 .head {
   flex: none;
-  /* As wide as the rows, beside their scroll bar. */
+  /* Reserves the scroll bar's width, so that the header is as wide as the rows. */
   overflow: hidden;
   scrollbar-gutter: stable;
   height: 26px;
@@ -289,7 +289,7 @@ watch(
   grid-column: 1;
   align-items: center;
   height: 100%;
-  /* Easier to hit than it is large. */
+  /* Makes the click target larger than the checkbox. */
   margin-inline: calc(-1 * var(--s-3));
   padding-inline: var(--s-3);
 }

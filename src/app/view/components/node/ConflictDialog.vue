@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Three values side by side: what the edit began from, the edit, and what the server has. Shown when a save was
- * refused, or when asked for. Nothing is lost whatever is chosen last: closing it goes back to the edit.
+ * Compares the original value, the user's edit and the server's current value. It opens after a version conflict on
+ * save, or on request. Closing the dialog returns to the edit, so nothing is lost.
  */
 import { computed, defineAsyncComponent, ref, watch } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
@@ -42,17 +42,19 @@ const firstVersion = doc.conflict?.stat.version;
 const within = computed(() => doc.draft?.within);
 const unwritable = computed(() => unwritableOf(doc));
 const size = computed(() => dataOf(doc)?.length ?? 0);
-/** All three are compared inside their layers. */
+/** The three values, decoded through their encoding layers for comparison. */
 const sides = computed(() =>
   sidesOf([dataOf(doc), doc.base?.data ?? null, doc.conflict?.data ?? null], within.value && namesOf(within.value)),
 );
 const mine = computed(() => sides.value[0].data);
 const base = computed(() => sides.value[1].data);
 const theirs = computed(() => sides.value[2].data);
-/** What is typed here goes back through these. */
+/** The layers through which text typed in this dialog is encoded again. */
 const opened = computed(() => (unwritable.value === null ? sides.value[0].opened : (within.value ?? null)));
 const theirsVersion = computed(() => doc.conflict?.stat.version ?? 0);
-/** The edit as text, with what an editor would drop kept beside it; null when any of the three is no text. */
+/**
+ * The edit as text, with the details that an editor would lose, such as the BOM. It is null if the edit is not text.
+ */
 const mineForm = computed(() => (mine.value === null ? null : readText(mine.value)));
 const asText = computed(() =>
   [mine.value, base.value, theirs.value].every((data) => data === null || readText(data) !== null),
@@ -82,7 +84,7 @@ function show(data: Uint8Array | null): string {
 }
 
 const original = computed(() => show(pair.value === 'theirsMine' ? theirs.value : base.value));
-/** The edit as it stands in the right pane; changed there, it changes the edit. */
+/** The text in the right pane. Typing in that pane updates the user's edit. */
 const modified = computed({
   get: () => show(pair.value === 'baseTheirs' ? theirs.value : mine.value),
   set: (text) => {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Creates a node of any kind, with data and ACL. What is typed stays when the server refuses it. */
+/** Creates a znode of any kind, with its data and ACL. The form keeps its input if the server rejects the request. */
 import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { jsonProblem } from '../../../../core/values/json-text.ts';
@@ -49,7 +49,7 @@ const {
 } = defineProps<{
   connectionId: string;
   parent: string;
-  /** A name to begin with. */
+  /** The initial name of the new znode. */
   name?: string | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
@@ -74,9 +74,11 @@ const text = ref<string>('');
 const parents = ref<boolean>(false);
 const busy = ref<boolean>(false);
 const failure = ref<Failure | null>(null);
-/** The parent of what is typed, once the server has said that it is not there. */
+/** The parent of the typed path, after the server has reported that it does not exist. */
 const missingParent = ref<string | null>(null);
-/** A sequential create whose outcome is unknown. Another attempt would not fail, but create a second znode. */
+/**
+ * The path of a sequential create whose outcome is unknown. A retry would not fail, but could create a second znode.
+ */
 const unconfirmedPath = ref<string | null>(null);
 const expected = ref<string>('');
 const touched = ref<boolean>(false);
@@ -149,7 +151,10 @@ const ready = computed(
     !busy.value,
 );
 
-/** The number that the server would give now; another client may be quicker. */
+/**
+ * Identifies the latest lookup of the next sequence number. That number is only a prediction, because another client
+ * may create a znode first.
+ */
 let asked = 0;
 watch([path, sequential, unconfirmedPath], async () => {
   const mine = ++asked;
@@ -162,7 +167,7 @@ watch([path, sequential, unconfirmedPath], async () => {
   if (mine === asked && stat !== null) expected.value = sequentialPath(meantPath(path.value), stat);
 });
 
-/** Enter does not repeat a create that may have succeeded; that takes the relabelled button. */
+/** Enter does not repeat a create that may have succeeded. The user must click the relabelled button for that. */
 function submit(): void {
   if (!mayDuplicate.value) void create();
 }
@@ -186,7 +191,7 @@ async function create(): Promise<void> {
     });
     for (const added of [...made.createdParents, made.path]) tree.nodeChanged(connectionId, added);
     workbench.openNode(connectionId, made.path, true);
-    // It may be open already, as a node that does not exist.
+    // The path may already be open in a tab that shows the znode as missing, so read it again.
     void nodes.read(connectionId, made.path);
     void tree.of(connectionId).showCreated(made.path);
     const message = t(made.recovered ? 'node.create.recovered' : 'node.create.created', { path: made.path });
@@ -194,7 +199,7 @@ async function create(): Promise<void> {
     emit('close');
   } catch (thrown) {
     const found = failureOf(thrown);
-    // The server says it of the new node's path.
+    // The server reports NoNode with the new znode's path, although it is the parent that is missing.
     if (found.code === 'NoNode' && !parents.value) missingParent.value = parentOfTyped(visible(sentPath));
     else failure.value = found;
     if (!found.retrySafe) {
@@ -208,11 +213,11 @@ async function create(): Promise<void> {
   }
 }
 
-// After the dialog has put the focus on its first control, and selected what is there.
+// The timer makes this run after the dialog has focused its first control and selected the text.
 onMounted(() => setTimeout(() => pathField.value?.focusEnd()));
 
 const asking = ref<boolean>(false);
-/** A path is typed again in a moment; a value or an ACL is not. */
+/** Asks for confirmation only if a value or an ACL would be lost. A path is quick to type again. */
 function close(): void {
   editor.value?.flush();
   if (text.value === '' && !aclForm.edited.value) emit('close');

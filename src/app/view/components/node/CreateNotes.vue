@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The warnings, consent and failure of a create. They sit above a dialog's buttons, where they cannot scroll away. */
+/**
+ * Shows the warnings, the consent checkbox and the error of a create request. They appear above the dialog's buttons,
+ * so they cannot scroll out of view.
+ */
 import { computed } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { formatAcl } from '../../../../core/model/acl.ts';
@@ -17,11 +20,11 @@ const {
 } = defineProps<{
   form: NewNodeAclForm;
   failure: Failure | null;
-  /** The parent in which another attempt may create a duplicate. */
+  /** The parent under which a retry may create a duplicate znode. */
   duplicateBelow?: string | null | undefined;
 }>();
 const { t } = useText();
-// A dialog keeps one form for its lifetime, and the form's fields are refs.
+// Destructuring keeps reactivity here, because a dialog never replaces its form and the form's fields are refs.
 const { accepted, plan, preview } = form;
 
 const notes = computed(() => {

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What must be said about a value before it is read or edited: null, empty, binary, line endings, size. */
+/**
+ * Shows notices above the editor for a value that is null, empty, binary or too large, or that has unusual line
+ * endings.
+ */
 import { computed } from 'vue';
 import { asNumber } from '../../editor/value/value-kind.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -14,7 +17,7 @@ import type { ValueView } from './use-value-view.ts';
 const { view, data, content, access } = defineProps<{
   view: ValueView;
   data: NodeData;
-  /** What is inside its layers; null where another note has said what is shown. */
+  /** The data after decoding its layers, or null if another notice already explains what is shown. */
   content: NodeData;
   access: NodeAccess;
   tooLarge: boolean;

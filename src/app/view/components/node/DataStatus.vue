@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The line below the editor: what the value is, what is wrong with it, where the cursor is, how large it is. */
+/**
+ * The status bar below the data editor, with the value's format, any syntax error, the cursor position and the size.
+ */
 import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -13,12 +15,12 @@ const { view, data, access, encoding } = defineProps<{
   view: ValueView;
   data: NodeData;
   access: NodeAccess;
-  /** Null: UTF-8. */
+  /** The name of the text encoding, or null for UTF-8. */
   encoding: string | null;
   cursor: string;
   tooLarge: boolean;
   problem: ShownProblem | null;
-  /** How the keyboard leaves the editor; empty while it is not there. */
+  /** A hint on how to leave the editor with the keyboard. It is empty while the editor does not have the focus. */
   wayOut: string;
 }>();
 const emit = defineEmits<{ goTo: [line: number, column: number] }>();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A node's data: shown in the way that suits it, edited, saved with the version that was read. */
+/** Shows a znode's data in a suitable editor, and saves edits with the version that was read. */
 import { FileCog, RotateCcw, Save, Search, WrapText } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue';
 import { settleEdits } from '../../base/pending-edits.ts';
@@ -61,7 +61,10 @@ const fixedEditor = useTemplateRef<Editor>('fixedEditor');
 const editor = computed(() => fixedEditor.value ?? readingEditor.value ?? storedEditor.value);
 const hexEditor = useTemplateRef<InstanceType<typeof HexEditor>>('hexEditor');
 
-/** As the store has it: what is told while a key is handled is not in `doc` before the next drawing. */
+/**
+ * The document as it is in the store. A change made while a key is handled does not reach the `doc` prop until the next
+ * render.
+ */
 const latest = computed(() => nodes.doc(doc.connectionId, doc.path) ?? doc);
 const data = computed(() => dataOf(latest.value));
 const choosing = useViewChoice(doc.connectionId, doc.path);
@@ -71,11 +74,14 @@ const view = useValueView(() => content.value, layers.change, choosing);
 const { shown, text, formatted, packs } = view;
 const { reading, secrets, looks, look, fixedText } = useReading(() => latest.value, view, layers, choosing);
 const unwritable = computed(() => unwritableOf(latest.value));
-/** Other layers get other editors: undo must not bring content from outside a layer into it. */
+/**
+ * The key of the editors. A change of layers recreates them, so that undo cannot bring back content from a different
+ * layer.
+ */
 const chain = computed(() => namesOf(opened.value).join());
 const encoding = computed(() => namesOf(opened.value).find(isEncoding));
 const readingNote = computed(() => reading.value && t('value.reading', { form: READERS[reading.value.reader].label }));
-/** Plain text has no line of layers until somebody asks for it. */
+/** For plain text, the layer bar is hidden until the user requests it. */
 const layersAsked = ref<boolean>(false);
 const hasLayers = computed(
   () =>
@@ -84,13 +90,16 @@ const hasLayers = computed(
     reading.value !== null ||
     choosing.choice.value.layers?.length === 0,
 );
-/** What was typed belongs to the way in which it was shown. */
+/**
+ * The view mode. Pending edits are committed before it changes, because they only make sense in the mode in which they
+ * were typed.
+ */
 const mode = computed({
   get: () => view.mode.value,
   set: (next) => {
     settleEdits();
     if (unwritable.value !== null) return;
-    // What was edited as bytes may be text in an encoding.
+    // Detect the layers again, because the bytes edited in hex mode may now be text in some encoding.
     if (view.mode.value === 'hex') layers.replace(data.value);
     view.show(next);
   },
@@ -103,7 +112,7 @@ const cursorText = computed(() => {
   return 'offset' in at ? t('node.data.offset', { offset: `0x${at.offset.toString(16)}` }) : t('node.data.cursor', at);
 });
 const keyboard = ref<KeyboardState>('away');
-/** How the keyboard leaves the editor, told while it is there. */
+/** A hint on how to leave the editor with the keyboard, shown while the editor has the focus. */
 const wayOut = computed(() =>
   keyboard.value === 'away' || textReadOnly.value
     ? ''
@@ -119,7 +128,7 @@ const isHex = computed(() => inEditor.value && shown.value.mode === 'hex');
 
 const problem = computed(() => {
   const found = view.problem.value;
-  // In another layout it is valid, and its lines are others.
+  // If a differently formatted text is shown, that text is valid and the error's line numbers would not match it.
   if (found === null || (formatted.value ?? text.value) !== text.value) return null;
   const what =
     found.kind === 'json'
@@ -259,7 +268,7 @@ const saveKeys = useCommandsStore().keysShown('save');
       @cursor="cursor = { offset: $event }"
       @refused="toasts.say(t('node.data.pasteNotHex'), 'info')"
     />
-    <!-- One of its own, so that what is laid out here gets into nobody's undo. -->
+    <!-- The formatted view has its own editor, so that formatting never enters the undo history of the stored text. -->
     <MonacoEditor
       v-if="inEditor && !isHex && formatted !== null"
       ref="readingEditor"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Deletes a znode or a selection of znodes. It shows a plan, deletes exactly that plan, and reports the result.
- * Every count comes from the plan. On production the user has to type the name.
+ * Deletes a znode or a selection of znodes. It shows a plan, deletes exactly the znodes in that plan, and reports the
+ * result. On production, the user must type the znode's name.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { isTyped, visible } from '../../../../core/model/visible-text.ts';
@@ -39,7 +39,7 @@ const {
 } = defineProps<{
   connectionId: string;
   path: string;
-  /** These below the path, relative, in place of the node itself. */
+  /** The paths to delete instead of the znode itself, relative to `path`. */
   only?: readonly string[] | undefined;
   found?: Found | undefined;
   breaks?: BrokenLock | undefined;
@@ -58,7 +58,10 @@ const access = useNodeAccess(
   () => path,
 );
 
-/** The tree lists a parent again for the first of its children. */
+/**
+ * The maximum number of deleted paths that are reported to the tree. The first reported child already makes the tree
+ * reload its parent.
+ */
 const TOLD_MAX = 100;
 
 const phase = ref<'counting' | 'ready' | 'deleting' | 'done'>('counting');
@@ -68,7 +71,9 @@ const failure = ref<Failure | null>(null);
 const typed = ref<string>('');
 const stopping = ref<boolean>(false);
 const jobId = ref<string>('');
-/** A row of the tree stands for its subtree, but a search result stands only for itself. */
+/**
+ * Whether to delete descendants too. A tree row represents its subtree, but a search result represents only one znode.
+ */
 const withDescendants = ref<boolean>(found === undefined);
 const nameField = useTemplateRef<InstanceType<typeof TextField>>('nameField');
 let abort = new AbortController();
@@ -108,7 +113,7 @@ function selectionRequest() {
   return { only: [...only], descendants: withDescendants.value, expected };
 }
 
-/** The selected znodes that a plan deletes. */
+/** Returns the selected znodes that a plan deletes. */
 function plannedPaths({ selection }: DeletePreview): string[] {
   const skipped = new Set([...(selection?.changed ?? []), ...(selection?.blocked ?? [])]);
   return tops.value.filter((top) => !skipped.has(top));
@@ -165,7 +170,7 @@ async function remove(): Promise<void> {
     phase.value = 'done';
   }
   for (const top of tops.value.slice(0, TOLD_MAX)) tree.nodeChanged(connectionId, top);
-  // No watch told of what this session may not read.
+  // Znodes that this session cannot read fire no watch when they are deleted, so read them again.
   void nodes.readDenied(connectionId);
 }
 
@@ -174,7 +179,7 @@ function stop(): void {
   abort.abort();
 }
 
-/** More than is counted here: as a job, which has no bound, and a preview of its own. */
+/** Deletes a subtree that exceeds this dialog's limit as a job, which has no size limit and its own preview. */
 function asJob(): void {
   emit('close');
   dialogs.open({
@@ -186,7 +191,7 @@ function asJob(): void {
   });
 }
 
-/** While it deletes, the way out is to stop. */
+/** Closes the dialog, except during a deletion, which the user must stop first. */
 function close(): void {
   if (phase.value !== 'deleting') emit('close');
 }

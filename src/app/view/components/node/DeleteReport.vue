@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a deletion did, and what it left alone and why. */
+/** Shows how many znodes were deleted, and which were skipped and why. */
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';

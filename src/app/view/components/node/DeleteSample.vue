@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The first of the nodes that a deletion would take, as an indented list. */
+/** Shows the first znodes of a delete plan as an indented list. */
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
@@ -12,7 +12,10 @@ const { preview } = defineProps<{ preview: DeletePreview }>();
 const { t } = useText();
 const { number, bytes } = useFormat();
 
-/** Each below its parent. Chosen nodes may come from all over the tree, and are told apart by their paths. */
+/**
+ * The rows in tree order. Selected znodes can come from anywhere in the tree, so top-level rows show a relative path
+ * instead of a name.
+ */
 const rows = computed(() => {
   const depths = new Map<string | null, number>();
   const inOrder = ({ path }: { path: string }): string => path.replaceAll('/', '\0');

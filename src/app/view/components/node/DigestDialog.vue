@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Makes the id of a digest entry from a user and a password. */
+/** Computes the id of a `digest` ACL entry from a user name and a password. */
 import { computed, ref, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';

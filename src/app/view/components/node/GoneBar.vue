@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Over every part of a node that was deleted while it is open: what stands there is what was read last. */
+/**
+ * Appears above each tab of a znode that was deleted while it was open. The tabs still show the last state that was
+ * read.
+ */
 import { computed, ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { isDirty, type NodeDoc } from '../../stores/node.ts';

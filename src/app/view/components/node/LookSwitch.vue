@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** As stored, laid out, or as a table: all show the same value, and none changes it. */
+/** Switches between showing a value as stored, formatted or as a table. Switching does not change the value. */
 import { useText } from '../../i18n/use-text.ts';
 import type { Look } from '../../stores/value-views.ts';
 import Switch from '../base/Switch.vue';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Selects the ACL of a new znode, and shows what the znode and its missing parents will get. */
+/** Lets the user select the ACL of a new znode, and shows the ACLs that the znode and its missing parents will get. */
 import { computed } from 'vue';
 import { equalAcls, formatAcl, type Acl } from '../../../../core/model/acl.ts';
 import { visible } from '../../../../core/model/visible-text.ts';
@@ -12,7 +12,7 @@ import AclTable from './AclTable.vue';
 import type { NewNodeAclForm } from './use-new-node-acl.ts';
 
 const props = defineProps<{ form: NewNodeAclForm }>();
-// A dialog keeps one form for its lifetime, and the form's fields are refs.
+// Destructuring keeps reactivity here, because a dialog never replaces its form and the form's fields are refs.
 const { connectionId, plan, failure, choices, choice, ownAcl, identities, preview } = props.form;
 const { choose, edit, refresh } = props.form;
 const { t, count } = useText();

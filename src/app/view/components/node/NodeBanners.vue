@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What happened to the node on the server while it is open, and what can be done about it. */
+/**
+ * Shows banners for an open znode when it changes on the server or when a read or save fails, with the available
+ * actions.
+ */
 import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -19,7 +22,7 @@ const FLASH_MS = 2_400;
 
 const dirty = computed(() => isDirty(doc));
 const theirs = computed(() => (dirty.value && !doc.theirsSeen ? doc.theirs : null));
-/** The connection broke off over it, and no server says why. */
+/** Whether the save may have exceeded jute.maxbuffer. A server then closes the connection without giving a reason. */
 const perhapsTooLarge = computed(
   () => dirty.value && doc.failure?.code === 'ConnectionLoss' && (dataOf(doc)?.length ?? 0) >= DEFAULT_JUTE_MAX_BUFFER,
 );

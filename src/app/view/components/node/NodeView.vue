@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One open node: its data, Stat, ACL and watches, and what must be known about all of them. */
+/** Shows one open znode, with tabs for its children, data, Stat, ACL, watches and history. */
 import { Ellipsis, RefreshCw } from '@lucide/vue';
 import { computed, onActivated, onBeforeUnmount, onDeactivated, provide, ref, useTemplateRef, watch } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
@@ -58,9 +58,9 @@ const allTabs = computed(() => [
   { value: 'watch' as const, label: t('node.tabs.watch') },
   { value: 'history' as const, label: t('node.tabs.history') },
 ]);
-/** Nothing happens to a node of a file. */
+/** A znode in a file never changes, so it has no watch and history tabs. */
 const partTabs = computed(() => (access.value.can.write ? allTabs.value : allTabs.value.slice(0, 3)));
-/** Of a data directory: the zxid that it shows. */
+/** The zxid at which a data directory is viewed, or null for any other source. */
 const moment = computed(() => {
   const source = connections.byId.get(connectionId)?.source;
   return source?.dataDir === undefined ? null : source.zxid;
@@ -76,9 +76,9 @@ const tabs = computed(() => [
   ...partTabs.value,
   ...addedTabs.value.map(({ id, label }) => ({ value: id, label: t(label) })),
 ]);
-/** Null until it is known what there is to see. */
+/** The selected tab. It is null until the znode has been read and the initial tab is known. */
 const part = ref<NodePart | null>(null);
-/** The last child may go while they are looked at. */
+/** Falls back to the data tab if the selected tab disappears, for example when the last child is deleted. */
 const shownPart = computed<NodePart>(() => tabs.value.find(({ value }) => value === part.value)?.value ?? 'data');
 const tools = useTemplateRef<HTMLElement>('tools');
 provide(PART_TOOLS, tools);
@@ -88,7 +88,10 @@ const owner = computed(() => doc.value?.base?.stat.ephemeralOwner ?? 0n);
 const ephemeral = computed(() => owner.value !== 0n);
 const missing = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoNode');
 const denied = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoAuth');
-/** It may be seen with ADMIN alone, and by anybody on old servers. */
+/**
+ * Whether the ACL could be read. That can succeed without READ: ADMIN is sufficient, and old servers show the ACL to
+ * every client.
+ */
 const aclShown = computed(() => acls.doc(connectionId, path)?.base != null);
 const unread = computed(() => ({
   connectionId,
@@ -100,7 +103,7 @@ const unread = computed(() => ({
   onShowAcl: () => choose('acl'),
 }));
 
-/** How often somebody asked to read again: the table of children follows. */
+/** Counts the user's refresh requests. The children table reloads when it changes. */
 const refreshed = ref<number>(0);
 function refresh(): void {
   refreshed.value++;
@@ -272,7 +275,7 @@ useCommand(
   min-height: 0;
 }
 
-/* What does not fit beside the parts goes below them, and nothing is cut off. */
+/* Tools that do not fit next to the tabs wrap onto a second row, so that nothing is clipped. */
 .node-view > :deep(.tabs > .bar) {
   flex-wrap: wrap;
   gap: 0 var(--s-2);

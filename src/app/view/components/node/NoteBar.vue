@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One line above a value that says something about it, with what can be done in the slot. */
+/** A one-line notice above a value. The slot holds action buttons. */
 import { CircleAlert, Info, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 

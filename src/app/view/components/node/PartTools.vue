@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Puts its slot into the row of the node's parts (NodeView.vue). */
+/** Teleports its slot into the toolbar area of the node view's tab bar. */
 import { inject, ref } from 'vue';
 import { PART_TOOLS } from './part-tools.ts';
 

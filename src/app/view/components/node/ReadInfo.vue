@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Which version of a node is shown, when it was read, and from where. */
+/** Shows the version of a znode, when it was read, and from which server or file. */
 import { Unplug } from '@lucide/vue';
 import { computed } from 'vue';
 import type { NodeValue } from '../../../contract/nodes.ts';

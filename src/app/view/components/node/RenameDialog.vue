@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Gives a node another name. ZooKeeper has none for this: it is a copy and a deletion, in one transaction where that
- * holds it, else a job with its preview. Must hold: what others lose by it is said before.
+ * Renames a znode. ZooKeeper has no rename operation, so the subtree is copied and deleted: in one multi if it fits,
+ * and otherwise as a job with a preview. The dialog first explains how this affects other clients.
  */
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
 import type { RenamePreview } from '../../../contract/nodes.ts';
@@ -89,7 +89,7 @@ async function submit(): Promise<void> {
 }
 
 void look();
-// After the dialog has put the focus there.
+// The timer makes this run after the dialog has set its own initial focus.
 onMounted(() =>
   setTimeout(() => {
     field.value?.focus();

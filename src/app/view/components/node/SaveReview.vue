@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
- * What a save is about to change, asked on production or for a broken value before it is written: Enter saves, Escape goes back to the edit.
- * Nothing is sent from here, so a save carries the version that it would carry without the question.
+ * Shows the diff of a save before it is written, on production or when the value is invalid. Enter saves, and Escape
+ * returns to the editor. The dialog sends nothing itself, so the review does not change the version that the save
+ * expects.
  */
 import { computed, defineAsyncComponent, shallowRef } from 'vue';
 import type { LayerName } from '../../../../core/values/layers.ts';
@@ -26,28 +27,28 @@ const {
   connectionName: string;
   before: Uint8Array | null;
   after: Uint8Array | null;
-  /** Those that the edit was made in. */
+  /** The encoding layers in which the value was edited. */
   layers?: readonly LayerName[] | undefined;
   beforeLabel: string;
   afterLabel: string;
-  /** What is wrong with it, if anything is: it can be saved all the same. */
+  /** The syntax error in the new value, if there is one. It does not prevent saving. */
   problem?: string | undefined;
 }>();
 const emit = defineEmits<{ save: []; back: [] }>();
 const { t } = useText();
 const { number } = useFormat();
 const LINE_PX = 20;
-/** The labels, the space around the text, and a scroll bar. */
+/** The height of the labels, the padding and a scroll bar. */
 const AROUND_PX = 56;
 const open = computed({ get: () => true, set: (next) => next || emit('back') });
 
-/** As they are when it is asked: nothing moves under the eyes of who decides. */
+/** Both values are captured when the dialog opens, so that the diff does not change while the user reviews it. */
 const [old, next] = sidesOf([before, after], layers);
-/** What differs is outside the content, as a header does. */
+/** True if the decoded contents are equal, so that only the encoding differs, for example in a header. */
 const outside = old.chain === next.chain && sameData(old.data as NodeData, next.data as NodeData);
 const difference = shallowRef(outside ? valueDifference(before, after) : valueDifference(old.data, next.data));
 
-/** As high as its lines, where they fit. */
+/** The diff is as tall as its lines, up to a share of the window's height. */
 const height = computed(() => {
   const found = difference.value;
   const lines = found.kind === 'text' ? Math.max(lineMeasures(found.before).lines, lineMeasures(found.after).lines) : 0;
@@ -83,7 +84,7 @@ const notes = computed<readonly string[]>(() => {
     :title="title"
     :description="t('review.text', { connection: connectionName })"
   >
-    <!-- There is nothing to type here: Enter means the same wherever the focus is in the difference. -->
+    <!-- The diff is read-only, so Enter saves even while the diff editor has the focus. -->
     <div
       v-if="difference.kind === 'text'"
       class="frame"

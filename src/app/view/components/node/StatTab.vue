@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Every field of a Stat, readable and explained. */
+/** Shows every field of a znode's Stat, formatted and with an explanation. */
 import { Check, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { Stat } from '../../../../core/model/stat.ts';
@@ -33,7 +33,7 @@ interface Row {
   readonly also: string;
   readonly copy: string;
   readonly mine?: boolean;
-  /** What its value is an example of. */
+  /** The glossary term that explains the value. */
   readonly word?: 'epoch' | 'ephemeral';
 }
 
@@ -59,7 +59,7 @@ function zxid(field: 'czxid' | 'mzxid' | 'pzxid'): Row {
 
 function date(field: 'ctime' | 'mtime'): Row {
   const ms = Number(stat[field]);
-  // Beyond what a date can be: a clock that was very wrong.
+  // A badly wrong server clock can produce a time outside the range of `Date`.
   const iso = Math.abs(ms) <= 8.64e15 ? new Date(ms).toISOString() : '';
   if (iso === '') return { field, value: String(stat[field]), also: '', copy: String(stat[field]) };
   return {
@@ -82,7 +82,7 @@ const owner = computed<Row>(() => {
     mine: value !== 0n && value === sessionId,
   };
 });
-/** A file has no clients. */
+/** Whether to link to the session that owns the znode. A file source has no client sessions to link to. */
 const hasClient = computed(
   () => stat.ephemeralOwner !== 0n && connections.byId.get(connectionId)?.source?.can.servers !== false,
 );

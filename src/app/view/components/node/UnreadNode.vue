@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** In the place of a node that is not read: why not, and the way on. */
+/**
+ * Replaces the content of a znode that is still loading or could not be read. It gives the reason and offers next
+ * steps.
+ */
 import { nodeName, parentPath } from '../../../../core/model/zpath.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';

@@ -15,7 +15,7 @@ const { view, hasReading } = defineProps<{
 const mode = defineModel<ViewMode>({ required: true });
 const { t } = useText();
 
-/** What Auto shows, or would while another mode is chosen. */
+/** The mode that Auto resolves to, even while another mode is selected. */
 const autoMode = computed<ViewMode>(() => {
   if (mode.value === 'auto') return hasReading ? 'json' : view.shown.value.mode;
   const { kind } = view.detected.value;

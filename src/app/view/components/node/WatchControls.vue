@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Following a node, or all below it; and, for who wants the protocol's other watches, those that fire once. */
+/** The controls for a znode's persistent and recursive watches. The one-shot watches are in a collapsible section. */
 import { ChevronRight } from '@lucide/vue';
 import { CollapsibleContent, CollapsibleRoot, CollapsibleTrigger } from 'reka-ui';
 import { computed, ref, watch } from 'vue';
@@ -18,7 +18,7 @@ const toasts = useToastsStore();
 const more = ref<boolean>(false);
 const hasOnce = computed(() => watches.of(connectionId).some((each) => each.path === path && each.oneShot));
 
-// What is there is in sight.
+// Expand the section if it contains a watch that is set.
 watch(
   hasOnce,
   (has) => {

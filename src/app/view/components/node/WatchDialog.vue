@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Turns watches on a node on and off without opening it. */
+/** Lets the user add and remove watches on a znode without opening it. */
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { nodeName } from '../../../../core/model/zpath.ts';

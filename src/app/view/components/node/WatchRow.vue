@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One kind of watch on a node: what it tells, what it has told, and a button that turns it on or off. */
+/** One kind of watch on a znode, with its description, its event count and a button that adds or removes it. */
 import { computed, ref, useId } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -16,10 +16,13 @@ const toasts = useToastsStore();
 const nameId = useId();
 const busy = ref<boolean>(false);
 
-/** Those that stay are called by what people want of them. */
+/**
+ * The kind if the watch is persistent, otherwise null. Persistent watches are labelled by their purpose instead of
+ * their protocol name.
+ */
 const followed = computed(() => (kind === 'persistent' || kind === 'recursive' ? kind : null));
 const found = computed(() => watches.of(connectionId).find((watch) => watch.path === path && watch.kind === kind));
-/** One that fired is told of, and has nothing to stop. */
+/** A one-shot watch that has fired is still shown, but it is no longer active and cannot be removed. */
 const standing = computed(() => (found.value?.ended === 'fired' ? undefined : found.value));
 const startWord = computed(() => t(followed.value === null ? 'node.watch.start' : 'node.watch.startFollowing'));
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Watches on one node: turned on and off, what they saw, and which other clients have one. */
+/** Shows the watch controls of one znode, its recent events, and the other clients that watch it. */
 import { computed } from 'vue';
 import { isWithin } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -73,7 +73,7 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
 }
 
 .body {
-  /* A button stays near its text, however wide the window is. */
+  /* Limits the width, so that each button stays near its text in a wide window. */
   max-width: 880px;
   flex: 1;
   min-height: 0;

@@ -1,4 +1,4 @@
-/** ACLs that are used again and again. */
+/** Templates for commonly used ACLs. */
 
 import { AUTH_ID, ANYONE, CREATOR_ALL_ACL, OPEN_ACL, Perms, READ_ACL, type Acl } from '../../../../core/model/acl.ts';
 

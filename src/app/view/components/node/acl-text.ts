@@ -1,4 +1,4 @@
-/** Describes ACL entries and the effect of a change in words. */
+/** Formats ACL entries and the effect of an ACL change as readable text. */
 
 import type { AclComparison } from '../../../../core/model/acl-comparison.ts';
 import { ANYONE, equalIds, Perms, type Acl, type Id } from '../../../../core/model/acl.ts';

@@ -1,4 +1,4 @@
-/** Files of the person's own machine, through the browser: chosen to be read, and handed over to be kept. */
+/** Opens and saves files on the user's own machine through the browser or the desktop app. */
 
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
@@ -9,7 +9,11 @@ export interface ChosenFile {
   readonly bytes: Uint8Array<ArrayBuffer>;
 }
 
-/** Asks for one file. @returns null when none was chosen */
+/**
+ * Opens the file picker for one file.
+ *
+ * @returns The file, or null if the user cancelled.
+ */
 export function pickFile(): Promise<File | null> {
   return new Promise((resolve) => {
     const input = document.createElement('input');
@@ -20,18 +24,23 @@ export function pickFile(): Promise<File | null> {
   });
 }
 
-/** The same, read whole. @throws DOMException when it cannot be read */
+/**
+ * Opens the file picker and reads the whole selected file.
+ *
+ * @returns The file's name and bytes, or null if the user cancelled.
+ * @throws DOMException if the file cannot be read.
+ */
 export async function chooseFile(): Promise<ChosenFile | null> {
   const file = await pickFile();
   return file === null ? null : { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) };
 }
 
 /**
- * Saves bytes through the system's dialog in the desktop app, and as a download in a browser. Electron's own download
+ * Saves bytes through the native dialog in the desktop app, and as a download in a browser. Electron's own download
  * dialog is not used, because on Linux it replaces a file without asking.
  *
- * @returns false if the user cancelled the dialog
- * @throws ApiError if the file cannot be written
+ * @returns False if the user cancelled the dialog.
+ * @throws ApiError if the file cannot be written.
  */
 export async function saveBytes(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<boolean> {
   // A znode's name may contain characters that a file name must not.
@@ -47,7 +56,7 @@ export async function saveBytes(name: string, bytes: Uint8Array<ArrayBuffer>): P
   return true;
 }
 
-/** Calls `saveBytes`, and reports a failure in a toast. */
+/** Calls `saveBytesToLocalFile`, and reports a failure in a toast. */
 export function saveAsFile(name: string, bytes: Uint8Array<ArrayBuffer>): void {
   saveBytes(name, bytes).catch((thrown: unknown) => useToastsStore().fail(useText().t('file.notSaved'), thrown));
 }

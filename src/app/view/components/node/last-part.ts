@@ -1,18 +1,22 @@
-/** The part that a node opens at. Who looks at ACLs, one node after the other, sees the ACL of the next one too. */
+/** Remembers the selected tab of the node view, so that the next znode opens on the same tab. */
 
 import { nodeTabs } from './extensions.ts';
 
 /** A built-in tab, or the id of a tab in `nodeTabs`. */
 export type NodePart = 'children' | 'data' | 'stat' | 'acl' | 'watch' | 'history' | (string & {});
 
-/** By connection: what was looked at on one says nothing of another. */
+/** The last selected tab, remembered separately for each connection. */
 const chosen = new Map<string, NodePart>();
 
 export function rememberPart(connectionId: string, part: NodePart): void {
   chosen.set(connectionId, part);
 }
 
-/** @param hasValue whether there is anything to see in its data */
+/**
+ * Returns the tab on which a znode opens. A znode with children but no data normally opens on its children.
+ *
+ * @param hasValue Whether the znode's data is not empty.
+ */
 export function partToOpen(connectionId: string, hasChildren: boolean, hasValue: boolean): NodePart {
   const part = chosen.get(connectionId) ?? 'data';
   const isPreferred = nodeTabs.items.some((tab) => tab.id === part && tab.isPreferred);

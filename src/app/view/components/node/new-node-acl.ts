@@ -1,4 +1,4 @@
-/** Previews the ACLs of a new znode and of its missing parents, with the warnings that go with them. Pure. */
+/** Computes the ACLs that a new znode and its missing parents will get, and the related warnings. */
 
 import type { CreatePlan } from '../../../contract/nodes.ts';
 import { compareAcls } from '../../../../core/model/acl-comparison.ts';
@@ -17,7 +17,7 @@ import type { Stat } from '../../../../core/model/stat.ts';
 
 export type KnownAcl = NonNullable<CreatePlan['lastKnown']>;
 
-/** A reason why the znode cannot be created until the user chooses something else. */
+/** A reason why the znode cannot be created until the user selects another ACL. */
 export type AclProblem = 'masked' | 'unreadable' | 'previousUnknown' | 'parentsUnknown';
 
 type NodeWarningKind = 'widens' | 'widensPrevious' | 'losesRead' | 'losesAdmin' | 'deletable' | 'notUndoable';
@@ -25,18 +25,18 @@ type ParentWarningKind = 'parentsDropUsers' | 'parentsLackAdmin' | 'parentsLackD
 
 export interface AclWarning {
   readonly kind: NodeWarningKind | ParentWarningKind;
-  /** The access that the ACL adds. */
+  /** The permissions that the ACL adds. */
   readonly gained?: readonly Acl[];
   /** The users who lose access to the missing parents. */
   readonly users?: readonly string[];
 }
 
 export interface AclPreview {
-  /** Null while it is not known. */
+  /** The ACL of the new znode, or null while it is unknown. */
   readonly acl: readonly Acl[] | null;
-  /** The parents that are created, topmost first. */
+  /** The parents that will be created, topmost first. */
   readonly parents: readonly ParentAcl[];
-  /** The parents cannot inherit the whole ACL, so the user must accept `parents`. */
+  /** True if the parents cannot inherit the whole ACL, so that the user must accept the ACLs in `parents`. */
   readonly needsConsent: boolean;
   readonly problem: AclProblem | null;
   readonly warnings: readonly AclWarning[];
@@ -58,7 +58,10 @@ export const EMPTY_PREVIEW: AclPreview = {
   warnings: [],
 };
 
-/** The newest of the ACLs that were read from a deleted znode, unless its last stat shows that all are outdated. */
+/**
+ * Returns the newest ACL that was read from a deleted znode, or null if its last Stat shows that all known ACLs are
+ * outdated.
+ */
 export function findPreviousAcl(
   plan: CreatePlan,
   stat: Pick<Stat, 'czxid' | 'aversion'>,
@@ -109,7 +112,7 @@ function findWarnings(input: AclPreviewInput, acl: readonly Acl[], parentAcl: re
   const warnings: AclWarning[] = [];
   const gained = findGainedAccess(input, acl);
   if (gained.length > 0) warnings.push({ kind: previous === null ? 'widens' : 'widensPrevious', gained });
-  // An `auth` entry that is still unresolved stands for this session, whatever its login is.
+  // An unresolved `auth` entry always matches this session, whatever its login is.
   const rights = acl.some(({ id }) => id.scheme === 'auth') ? null : rightsOf(acl, plan.identities);
   if (rights?.read === false) warnings.push({ kind: 'losesRead' });
   if (rights?.admin === false) warnings.push({ kind: 'losesAdmin' });
@@ -122,10 +125,13 @@ function findWarnings(input: AclPreviewInput, acl: readonly Acl[], parentAcl: re
   return warnings;
 }
 
-/** What `acl` grants beyond the deleted znode's ACL, or beyond the ancestor's if there is no such ACL. */
+/**
+ * Returns the permissions that `acl` grants beyond the deleted znode's ACL or, if there is none, beyond the ancestor's
+ * ACL.
+ */
 function findGainedAccess({ plan, previous }: AclPreviewInput, acl: readonly Acl[]): readonly Acl[] {
   if (previous !== null) return compareAcls(previous, acl).gained;
-  // An unreadable ACL grants neither READ nor ADMIN to everyone. Nothing more is known about it.
+  // All that is known about an unreadable ACL is that it does not grant READ or ADMIN to everyone.
   if (plan.ancestorAcl === null) {
     return acl.filter(({ id, perms }) => id.scheme === 'world' && (perms & (Perms.READ | Perms.ADMIN)) !== 0);
   }

@@ -1,4 +1,4 @@
-/** What a person fills in to create a node, and what comes of it. Pure. */
+/** Parses and validates the input of the dialogs that create and rename a znode. */
 
 import { TTL_MS_MAX } from '../../../../core/model/create-mode.ts';
 import { readVisible } from '../../../../core/model/visible-text.ts';
@@ -10,10 +10,13 @@ export type TtlUnit = keyof typeof TTL_UNITS;
 export const isSequentialKind = (kind: string): boolean => /sequential$/i.test(kind);
 export const isTtlKind = (kind: string): boolean => kind.startsWith('ttl');
 
-/** Whole days of the longest time to live. */
+/** The maximum TTL in whole days. */
 export const TTL_DAYS_MAX = Number(TTL_MS_MAX / 86_400_000n);
 
-/** Milliseconds of a typed time to live, or null when it is none that a server takes. */
+/**
+ * Converts a typed TTL to milliseconds. Returns null if the text is not a number or is outside the range that a server
+ * accepts.
+ */
 export function ttlMsOf(text: string, unit: TtlUnit): bigint | null {
   const value = Number(text);
   if (text.trim() === '' || !Number.isFinite(value)) return null;
@@ -21,20 +24,27 @@ export function ttlMsOf(text: string, unit: TtlUnit): bigint | null {
   return ms >= 1 && BigInt(ms) <= TTL_MS_MAX ? BigInt(ms) : null;
 }
 
-/** Blanks around it were not meant; one that is stands as its number, as everywhere. */
+/**
+ * Trims a typed path and decodes its escape sequences. An intended leading or trailing space must be typed as an
+ * escape.
+ */
 export const meantPath = (text: string): string => readVisible(text.trim());
 
-/** A path as typed, without a slash at its end where that would be an empty name; a sequential node may have none but its number. */
+/**
+ * Normalizes a typed path by removing a trailing slash. A sequential znode keeps the slash, because its name may
+ * consist of the sequence number alone.
+ */
 export function typedPath(text: string, sequential: boolean): string {
   const path = meantPath(text);
   return !sequential && path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path;
 }
 
 /**
- * Why a path cannot be created, or null.
+ * Checks whether a typed path can be created.
  *
- * @param parent where the form began: nothing typed after it is no problem yet
- * @returns `bad`: the path that is wrong, with a sequential one's number in place
+ * @param parent The parent that the form started with. If no name follows it yet, the result is `unnamed`.
+ * @returns Null if the path is valid. For `bad`, `path` is the invalid path, with a sample sequence number if it is
+ *   sequential.
  */
 export function newPathProblem(
   text: string,
@@ -48,9 +58,10 @@ export function newPathProblem(
 }
 
 /**
- * The path that a sequential node would get if it were created now.
+ * Returns the path that a sequential znode would get if it were created now.
  *
- * @param stat the parent's: the server counts the children ever created, which is half of changes and children together
+ * @param stat The parent's Stat. The sequence number is the number of children ever created, which is
+ *   `(cversion + numChildren) / 2`.
  */
 export function sequentialPath(
   path: string,
@@ -59,16 +70,17 @@ export function sequentialPath(
   return `${path}${formatSequence((stat.cversion + stat.numChildren) / 2)}`;
 }
 
-/** The parent of what is typed, for asking for its Stat; null while that is no path. */
+/** Returns the parent of a typed path, or null if the path is invalid. */
 export function parentOfTyped(text: string): string | null {
   const path = meantPath(text);
   return createPathProblem(path, true) === null ? parentPath(`${path}1`) : null;
 }
 
 /**
- * The path of a node under the name that is typed, checked as that of a new one.
+ * Returns the path that a znode would have under the typed name, validated like a new path.
  *
- * @returns `same`: nothing to be done yet; `slash`: that would be another place
+ * @returns The kind `same` if the name is empty or unchanged, and `slash` if the name would move the znode to another
+ *   parent.
  */
 export function renamedPath(
   path: string,

@@ -1,4 +1,7 @@
-/** The row of a node's parts has a place for the tools of the part that is shown: what is below belongs to the value. */
+/**
+ * The injection key of the element in the node view's tab bar that holds the active tab's toolbar. This leaves the area
+ * below the tab bar for the value.
+ */
 
 import type { InjectionKey, Ref } from 'vue';
 

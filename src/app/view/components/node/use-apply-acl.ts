@@ -13,7 +13,10 @@ import { useUndoAction } from '../history/use-undo-action.ts';
 
 type SetAclWork = Extract<TransferWork, { kind: 'setAcl' }>;
 
-/** A job reports `done` before its History operation is complete. Only its final record names that operation. */
+/**
+ * Waits for the job's final record, which is the only one that names its history operation. The job reports `done`
+ * before that operation is complete.
+ */
 function waitForFinalRecord(jobId: string): Promise<TransferJob | undefined> {
   const transfers = useTransfersStore();
   const findJob = (): TransferJob | undefined => transfers.byId.get(jobId);
@@ -42,7 +45,8 @@ export function useApplyAcl() {
     const { change, fail } = ended.counts;
     const showJob = { label: t('aclEditor.showJob'), run: () => activity.showJob(ended.jobId) };
     if (ended.state === 'done' && change === expected) {
-      // The editor stays open after any other result, so that the user can refresh the preview and continue.
+      // Close the subtree editor only on full success. After any other result, the user can refresh the preview and
+      // continue.
       if (acls.doc(connectionId, path)?.subtreeMode != null) {
         acls.revert(connectionId, path);
         acls.setSubtreeMode(connectionId, path, null);
@@ -56,7 +60,7 @@ export function useApplyAcl() {
     toasts.note(t(key, params), showJob, connectionId);
   }
 
-  /** @param expected the number of znodes that the preview promised to change */
+  /** @param expected The number of znodes that the preview said would change. */
   async function apply(work: SetAclWork, expected: number): Promise<void> {
     applying.value = true;
     failure.value = null;

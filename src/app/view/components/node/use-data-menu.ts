@@ -46,7 +46,7 @@ function createFormatItems({ view, readOnly }: DataMenuOptions): MenuItem[] {
   const layout = layoutOf(shown.value.mode);
   if (layout === null || readOnly()) return [];
 
-  /** Changes the value itself, as an edit. */
+  /** Reformats the value itself, which counts as an edit. */
   function reshape(how: (text: string, lineBreak?: string) => string | null): void {
     settleEdits();
     const next = how(text.value, text.value.includes('\r\n') ? '\r\n' : '\n');
@@ -114,7 +114,10 @@ function createLineEndingItems({ view, readOnly, isHex }: DataMenuOptions): Menu
   ];
 }
 
-/** Loads and saves the stored bytes. A value with layers also gets items for its decoded content. */
+/**
+ * Creates the items that load and save the stored bytes. A value with encoding layers also gets items for its decoded
+ * content.
+ */
 function createFileItems({ doc, data, view, layers, readOnly }: DataMenuOptions): MenuItem[] {
   const { t } = useText();
   const { bytes } = useFormat();

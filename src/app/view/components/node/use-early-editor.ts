@@ -1,14 +1,17 @@
-/** The editor is large: fetched while nothing else is to be done, it is there when the first node opens. */
+/** Preloads the large Monaco editor bundle during idle time, so that it is ready when the first znode opens. */
 
 import { watch } from 'vue';
 import { loadMonaco } from '../../editor/load-monaco.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { listLocalEnsembles } from '../../stores/local-servers.ts';
 
-/** A page that waits for servers or for its first rows is idle, and the machine is not. */
+/**
+ * An extra delay after start-up. A page that waits for servers or for its first rows looks idle while the machine is
+ * still busy.
+ */
 const CALM_MS = 1_000;
 
-/** Loads it once the start is over. */
+/** Loads the editor once the app and its local ensembles have started. */
 export function useEarlyEditor(): void {
   const app = useAppStore();
   watch(

@@ -1,6 +1,6 @@
 /**
- * A text as stored, or laid out. In: the text and its kind. Out: the layout, and the text for what is typed into that.
- * Must hold: looking changes nothing; a layout can be edited only where what was not edited is stored as it was.
+ * Shows a text either as stored or pretty-printed. Switching the layout never changes the value. The formatted text is
+ * editable only if the unedited parts can be written back exactly as they were stored.
  */
 
 import { computed, ref, shallowRef, type ComputedRef, type Ref } from 'vue';
@@ -9,30 +9,42 @@ import { formatJson, packingOf, packJson, type Packing } from '../../../../core/
 import type { ShownMode } from '../../editor/value/view-mode.ts';
 import { formatXml } from '../../editor/value/xml-layout.ts';
 
-/** JSON on one line opens laid out between these lengths: less is read at a glance, more is slow to pack at each key. */
+/**
+ * Single-line JSON between these lengths opens formatted. Shorter text is readable as it is, and longer text is slow to
+ * minify on every keystroke.
+ */
 const LAID_OUT_UNITS_MIN = 40;
 const LAID_OUT_UNITS_MAX = 200_000;
 
-/** Whether the last choice was the layout: who reads one node so wants to read the next one so. Null before any. */
+/**
+ * Whether the user last selected the formatted layout, which the next znode then also uses. It is null until the first
+ * selection.
+ */
 let lastChoice: boolean | null = null;
 
-/** What lays a text of a kind out, where something does. */
+/** Returns the pretty-printer for a view mode, or null if the mode has none. */
 export const layoutOf = (mode: ShownMode): ((text: string, lineBreak?: string) => string | null) | null =>
   mode === 'json' ? formatJson : mode === 'xml' ? formatXml : null;
 
 export interface Looking {
   readonly look: Ref<'stored' | 'formatted'>;
-  /** Null while it is shown as stored, for a kind that has no other layout, or none for what is in it. */
+  /**
+   * The formatted text. It is null if the stored layout is selected, the mode has no formatter, or the text cannot be
+   * parsed.
+   */
   readonly formatted: ComputedRef<string | null>;
-  /** Whether the layout can be edited. */
+  /** Whether the formatted text can be edited. */
   readonly packs: ComputedRef<boolean>;
-  /** Called by the editor of the stored text. */
+  /** Handles an edit in the editor that shows the stored text. */
   readonly typed: (text: string) => void;
-  /** Called by the editor of the layout. What is no JSON is stored as it was typed. */
+  /** Handles an edit in the editor that shows the formatted text. Invalid JSON is stored exactly as typed. */
   readonly typedFormatted: (text: string) => void;
 }
 
-/** @param change takes the text that is to be stored @param laidOutFirst as it was chosen for such nodes, if it was */
+/**
+ * @param change Receives the text to store.
+ * @param initiallyFormatted The layout that the user selected for similar znodes, if any.
+ */
 export function useLook(
   text: Readonly<Ref<string>>,
   mode: () => ShownMode,
@@ -42,7 +54,7 @@ export function useLook(
   const lastTyped = shallowRef<{ readonly shown: string; readonly stored: string; readonly packing: Packing } | null>(
     null,
   );
-  /** What was typed stays as it was typed until the text becomes another. */
+  /** The formatted text exactly as the user typed it. It is kept until the stored text changes for another reason. */
   const draft = computed(() => (mode() === 'json' && lastTyped.value?.stored === text.value ? lastTyped.value : null));
   const packing = computed(() => draft.value?.packing ?? (mode() === 'json' ? packingOf(text.value) : null));
   const { length } = text.value;
@@ -66,7 +78,7 @@ export function useLook(
     formatted,
     packs: computed(() => formatted.value !== null && packing.value !== null),
     typed(next) {
-      // Else the other editor would take this one's place as soon as the text can be laid out.
+      // Without this, the formatted editor would replace the current one as soon as the text became valid.
       laidOut.value = false;
       change(next);
     },

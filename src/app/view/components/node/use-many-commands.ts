@@ -1,6 +1,6 @@
 /**
- * What can be done to several nodes at once, wherever they are chosen: those commands of one node (use-node-commands.ts)
- * that many can be given to, and changes of values and ACLs. Each is one act, with one undo.
+ * The commands for a selection of znodes: the single-znode commands that also accept several, and bulk edits of values
+ * and ACLs. Each command is one operation with one undo.
  */
 
 import { canDo, commandRow, isForStill, type NodeCommandId } from '../../base/commands.ts';
@@ -39,7 +39,7 @@ export function registerSelectionCommand(
       return undefined;
     const { icon, danger } = commandRow(id) ?? {};
     const label = useText().any(`tree.many.${id}`) ?? getMenuLabel(id);
-    // The root would take the whole tree along.
+    // Disable the command if the root is selected, because it would affect the whole tree.
     const disabled = !canDo(id, { path: paths[0] ?? null, readOnly }) || (id !== 'copyPath' && paths.includes('/'));
     return { id, icon, danger, label, disabled, run: () => run(selection) };
   }, order);
@@ -50,7 +50,9 @@ registerSelectionCommand('deleteNode', 60, ({ connectionId, paths, found }) =>
   useDialogsStore().open({ kind: 'deleteNode', connectionId, found: found?.(), ...together(paths) }),
 );
 
-/** @returns the commands for nodes of one connection; `found`: where they are hits of a search */
+/**
+ * @returns A function that builds the actions for znodes of one connection. Pass `found` if the znodes are search hits.
+ */
 export function useManyCommands(): (
   connectionId: string,
   paths: readonly string[],

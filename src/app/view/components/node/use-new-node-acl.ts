@@ -1,4 +1,7 @@
-/** The ACL section of a dialog that creates a znode. It follows the typed path and previews what will be written. */
+/**
+ * The state of the ACL section in a dialog that creates a znode. It tracks the typed path and previews the ACLs that
+ * will be written.
+ */
 
 import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
@@ -13,15 +16,15 @@ import { ACL_TEMPLATES } from './acl-templates.ts';
 import { EMPTY_PREVIEW, findPreviousAcl, previewAcl, type KnownAcl } from './new-node-acl.ts';
 
 const CHOICES = ['previous', 'inherit', 'open', 'readOnly', 'creator', 'own'] as const;
-/** `none` takes the place of `previous` if that ACL is unknown, so that the user has to choose another. */
+/** `none` replaces `previous` if the previous ACL is unknown, so that the user has to select another option. */
 export type AclChoice = (typeof CHOICES)[number] | 'none';
 
 export interface NewNodeAclOptions {
   readonly connectionId: string;
-  /** Null while the typed path is invalid. */
+  /** Returns the parent path, or null while the typed path is invalid. */
   readonly parent: () => string | null;
   readonly createsParents: () => boolean;
-  /** The znode that is being recreated: its last stat, and the ACL that its tab shows. */
+  /** The znode that is being recreated, with its last Stat and the ACL that its ACL tab shows. */
   readonly deleted?: { readonly path: string; readonly stat: Stat; readonly shown: KnownAcl | null } | undefined;
 }
 
@@ -52,7 +55,7 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
   const request = computed<NewNodeAcls>(() => {
     const previousParents = plan.value?.previousParents;
     const parents = { acceptParentFallback: accepted.value, ...(previousParents && { previousParents }) };
-    // The service resolves an inherited ACL itself, so a fast Enter does not have to wait for the preview.
+    // The backend resolves an inherited ACL itself, so the user can submit before the preview has loaded.
     if (selected.value === 'inherit') return { acl: null, ...parents };
     const acl = selected.value === 'previous' ? (preview.value.acl ?? []) : selected.value;
     return { acl: [...acl], ...parents };
@@ -64,7 +67,10 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
     return acl === null || (choice.value === 'own' ? !isBlocked(acl, identities.value) : acl.length > 0);
   });
 
-  /** Custom entries start from the ACL on screen, and never from an open one that the user did not choose. */
+  /**
+   * Selects an option. Custom entries start from the displayed ACL, and never from an open ACL that the user did not
+   * select.
+   */
   function choose(next: AclChoice): void {
     if (next === 'own' && !edited.value) ownAcl.value = preview.value.acl ?? suggestEntries(plan.value);
     if (next !== 'none') picked.value = next;
@@ -75,7 +81,7 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
     edited.value = true;
   }
 
-  // The user accepts one particular ACL for the parents.
+  // Consent applies to specific parent ACLs, so reset it when they change.
   watch([options.parent, () => JSON.stringify(preview.value.parents)], () => (accepted.value = false));
 
   const state = { connectionId, plan, failure, choices, choice, ownAcl, edited, accepted, identities };
@@ -121,7 +127,7 @@ function useCreatePlan({ connectionId, parent, deleted }: NewNodeAclOptions) {
     }
   }
 
-  // The previous plan stays until the next one arrives, so that the dialog does not jump with every key.
+  // The previous plan is kept until the next one arrives, so that the dialog's layout does not jump on every keystroke.
   watch(parent, refresh, { immediate: true });
   onScopeDispose(() => latest++);
   return { plan, failure, refresh };

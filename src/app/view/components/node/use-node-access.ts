@@ -1,4 +1,4 @@
-/** What this session may do with a node now, for reasons that lie in the connection. */
+/** Derives what the session can currently do with a znode from the state of the connection. ACLs are not considered. */
 
 import { computed, type ComputedRef } from 'vue';
 import type { SourceAbilities } from '../../../contract/sources.ts';
@@ -8,25 +8,25 @@ import { useAppStore } from '../../stores/app.ts';
 import { abilitiesOf, healthOf, useConnectionsStore } from '../../stores/connections.ts';
 
 export interface NodeAccess {
-  /** Nothing can be written on this connection, connected or not. */
+  /** Whether the connection or its server is read-only, regardless of whether it is connected. */
   readonly readOnly: boolean;
   readonly whyReadOnly: string;
-  /** What the source of the node can do: a file is not watched. */
+  /** The capabilities of the znode's source. For example, a file cannot be watched. */
   readonly can: SourceAbilities;
-  /** Not read-only, and connected. */
+  /** True if the connection is connected and not read-only. */
   readonly canWrite: boolean;
   readonly connected: boolean;
   readonly production: boolean;
   readonly sessionId: bigint;
   readonly connectionName: string;
-  /** The path as it is sent, chroot included. */
+  /** The path that is sent to the server, including the chroot. */
   readonly sentPath: string;
   readonly juteMaxBuffer: number;
-  /** The most data that one write of this node may carry. */
+  /** The maximum data size in bytes for one write to this znode. */
   readonly dataBytesMax: number;
 }
 
-/** What servers take unless they are told otherwise, bytes. */
+/** ZooKeeper's default for jute.maxbuffer, in bytes. */
 export const DEFAULT_JUTE_MAX_BUFFER = 1_048_575;
 
 export function useNodeAccess(connectionId: () => string, path: () => string): ComputedRef<NodeAccess> {
@@ -35,7 +35,7 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
   const app = useAppStore();
   return computed<NodeAccess>((before) => {
     const state = connections.byId.get(connectionId());
-    // What the page has lost the app for, it cannot know to be connected.
+    // If the UI has lost its link to the backend, the connection state is unknown, so treat it as disconnected.
     const reached = app.link.kind !== 'lost' && app.link.kind !== 'closed';
     const connected = reached && state !== undefined && healthOf(state) === 'fine';
     const serverReadOnly = state?.state === 'connectedReadOnly';
@@ -59,14 +59,17 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
       connectionName: state?.name ?? '',
       sentPath,
       juteMaxBuffer,
-      // What is never sent has no limit.
+      // A source that cannot be written has no size limit.
       dataBytesMax: can.write ? dataBytesMax(sentPath, juteMaxBuffer) : Number.POSITIVE_INFINITY,
     };
     return before !== undefined && isSame(before, now) ? before : now;
   });
 }
 
-/** States are told with every few requests, for their counters: what is drawn from this would be drawn anew each time. */
+/**
+ * Compares by value. The connection state is republished every few requests for its counters, and a new object would
+ * cause a re-render each time.
+ */
 function isSame(a: NodeAccess, b: NodeAccess): boolean {
   return (Object.keys(b) as (keyof NodeAccess)[]).every((key) => a[key] === b[key]);
 }

@@ -27,7 +27,12 @@ interface Node {
 
 export interface NodeCommands {
   readonly run: (id: NodeCommandId, node: Node) => void;
-  /** @param tree the menu stands in the tree: with what concerns the tree, and the keys that work there */
+  /**
+   * Builds the menu for a znode.
+   *
+   * @param tree Whether the menu belongs to the tree. It then includes the tree-only commands and shows the tree's
+   *   shortcuts.
+   */
   readonly menu: (node: Node, readOnly: boolean, tree: boolean) => MenuItem[];
 }
 
@@ -121,5 +126,5 @@ export function useNodeCommands(): NodeCommands {
   };
 }
 
-/** What they change is only seen in the tree. */
+/** The commands whose effect is visible only in the tree. */
 const OF_TREE: ReadonlySet<NodeCommandId> = new Set(['refreshBranch', 'collapseAll']);

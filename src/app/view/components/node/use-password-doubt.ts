@@ -1,9 +1,9 @@
-/** Where nodes are denied although a digest user is logged in, the likeliest cause is the password. */
+/** If access is denied although the session has digest credentials, the most likely cause is a wrong password. */
 
 import { useText } from '../../i18n/use-text.ts';
 import { useCredentialsStore } from '../../stores/credentials.ts';
 
-/** @returns the sentence that says so; empty without such a user */
+/** @returns A function that gives the hint for a connection, or an empty string if it has no digest credentials. */
 export function usePasswordDoubt(): (connectionId: string) => string {
   const { t } = useText();
   const credentials = useCredentialsStore();

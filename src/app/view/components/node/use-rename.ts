@@ -1,4 +1,4 @@
-/** A node gets another name: its tab, the tree and an undo go with it. */
+/** Renames a znode, updates its open tabs and the tree, and offers an undo. */
 
 import { visible } from '../../../../core/model/visible-text.ts';
 import { isWithin, nodeName, parentPath } from '../../../../core/model/zpath.ts';
@@ -10,7 +10,10 @@ import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 
-/** @returns renames in one transaction; `to` is the whole new path. @throws ApiError */
+/**
+ * @returns A function that renames a znode in one transaction, where `to` is the full new path. It throws ApiError on
+ *   failure.
+ */
 export function useRename(): (connectionId: string, path: string, to: string) => Promise<void> {
   const { t } = useText();
   const jobs = useNodeJobsStore();
@@ -18,7 +21,7 @@ export function useRename(): (connectionId: string, path: string, to: string) =>
   const tree = useTreeStore();
   const workbench = useWorkbenchStore();
 
-  /** What was open of the old name is open of the new one. */
+  /** Reopens the tabs of the old subtree under the new path. */
   function follow(connectionId: string, path: string, to: string): void {
     const renamed = (old: string): string => to + old.slice(path.length);
     const active = workbench.activeTab(connectionId);

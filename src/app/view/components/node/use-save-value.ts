@@ -11,7 +11,7 @@ import type { NodeAccess } from './use-node-access.ts';
 import type { ShownProblem, ValueView } from './use-value-view.ts';
 
 interface SaveValueOptions {
-  /** The document as the store has it now. A prop would lag behind until the next render. */
+  /** The current document from the store. A prop would lag behind until the next render. */
   readonly doc: Readonly<Ref<NodeDoc>>;
   readonly access: () => NodeAccess;
   readonly view: ValueView;
@@ -36,13 +36,16 @@ export function useSaveValue({ doc, access, view, tooLarge, problem }: SaveValue
       !doc.value.gone,
   );
 
-  /** A save was asked for while another one ran: what was typed since is saved behind it. */
+  /** True if the user saved again while a save was in flight. The newer edits are saved after it finishes. */
   let again = false;
 
-  /** What would be saved is on screen, to be said yes to. */
+  /** Whether the review dialog is open and waiting for confirmation. */
   const reviewing = ref<boolean>(false);
 
-  /** Saves, or asks first: on production, and before JSON or XML is broken. What somebody changed meanwhile needs no question: the save is refused, and shows it. */
+  /**
+   * Saves the value, after a review on production or if its JSON or XML is invalid. If another client has changed the
+   * znode, the review is skipped, because the save will fail and show the conflict.
+   */
   async function save(): Promise<void> {
     settleEdits();
     if (reviewing.value) return;
@@ -58,7 +61,8 @@ export function useSaveValue({ doc, access, view, tooLarge, problem }: SaveValue
     if (!canSave.value) return;
     const { connectionId, path } = doc.value;
     if (await nodes.save(connectionId, path)) {
-      // JSON that was saved with a slip stays in its editor, to be mended and packed again.
+      // JSON that was saved with a syntax error stays in the same editor, so that the user can fix it and it is
+      // minified again.
       if (!view.packs.value && problem.value === null) view.detectAgain();
       const version = nodes.doc(connectionId, path)?.base?.stat.version ?? '';
       toasts.say(t('node.data.saved', { path, version }), 'success', undoAction(connectionId, path), connectionId);

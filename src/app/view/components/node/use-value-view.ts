@@ -1,7 +1,6 @@
 /**
- * Between a node's bytes and what is shown of them. In: the bytes in the store and the mode a person chose.
- * Out: text or bytes for an editor, and what must be said about them. Must hold: only an edit makes new bytes,
- * and what is typed into text keeps the byte order mark and the line endings that the value had.
+ * Converts between a znode's bytes and the text or bytes that an editor shows in the selected view mode. Only an edit
+ * produces new bytes, and a text edit preserves the value's byte order mark and line endings.
  */
 
 import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
@@ -17,14 +16,14 @@ import { useLook, type Looking } from './use-look.ts';
 export type ValueProblem =
   { readonly kind: 'json'; readonly problem: JsonProblem } | { readonly kind: 'xml'; readonly problem: XmlProblem };
 
-/** A problem as it is shown: line and column from 1. */
+/** A syntax error prepared for display. The line and column are 1-based. */
 export interface ShownProblem {
   readonly line: number;
   readonly column: number;
   readonly text: string;
 }
 
-/** Texts above this are not checked while typing. */
+/** Longer texts are not checked for syntax errors. */
 const CHECK_UNITS_MAX = 2_000_000;
 const CHECK_AFTER_MS = 300;
 
@@ -32,27 +31,27 @@ export interface ValueView extends Looking {
   readonly mode: ComputedRef<ViewMode>;
   readonly detected: ShallowRef<Detected>;
   readonly shown: ComputedRef<Shown>;
-  /** What the text editor has; meaningful in all modes but hex. */
+  /** The content of the text editor. It is not meaningful in hex mode. */
   readonly text: Ref<string>;
   readonly bom: Ref<boolean>;
   readonly lineEnding: ComputedRef<LineEnding>;
   readonly longLine: Ref<boolean>;
   readonly problem: ShallowRef<ValueProblem | null>;
-  /** Finds `problem` without waiting for a pause in the typing. */
+  /** Updates `problem` immediately, without waiting for a pause in typing. */
   readonly checkNow: () => void;
-  /** Called by the hex editor. */
+  /** Handles an edit in the hex editor. */
   readonly hexEdited: (data: NonNullable<NodeData>) => void;
-  /** Puts a whole new value in, as an edit, and looks at it anew. */
+  /** Replaces the whole value as an edit, and detects its format again. */
   readonly put: (data: NodeData) => void;
-  /** Shows the value in another way. */
+  /** Changes the view mode. */
   readonly show: (mode: ViewMode) => void;
-  /** Looks at the value anew: after it was saved it may be of another kind than when it was opened. */
+  /** Detects the value's format again, which may have changed since the value was opened. */
   readonly detectAgain: () => void;
-  /** Makes all lines end alike, as an edit. */
+  /** Converts all line endings to one style, as an edit. */
   readonly setLineEnding: (ending: 'lf' | 'crlf') => void;
 }
 
-/** What is wrong with a text of a kind that can be judged. */
+/** Returns the syntax error in a JSON or XML text, or null if there is none or the text is not checked. */
 function problemOf(text: string, mode: ShownMode): ValueProblem | null {
   if (text.length > CHECK_UNITS_MAX || text.trim() === '') return null;
   if (mode === 'json') {
@@ -63,7 +62,7 @@ function problemOf(text: string, mode: ShownMode): ValueProblem | null {
   return problem === null ? null : { kind: 'xml', problem };
 }
 
-/** Checks the syntax of JSON and XML, either immediately or after a pause in the typing. */
+/** Checks the syntax of JSON and XML, either immediately or after a pause in typing. */
 function useSyntaxCheck(text: Readonly<Ref<string>>, mode: () => ShownMode) {
   const problem = shallowRef<ValueProblem | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -80,14 +79,14 @@ function useSyntaxCheck(text: Readonly<Ref<string>>, mode: () => ShownMode) {
   return { problem, checkNow, checkSoon };
 }
 
-/** Holds the detected kind of a value and its text. `decode` replaces them with those of other bytes. */
+/** Holds the detected format and the text of a value. `decode` updates both from new bytes. */
 function useDecodedValue(initial: NodeData, mode: Readonly<Ref<ViewMode>>) {
   const detected = shallowRef<Detected>(detect(initial));
   const text = ref(detected.value.form?.text ?? '');
   const bom = ref(detected.value.form?.bom ?? false);
   const longLine = ref(false);
 
-  // By the length at the time of detection: a value must not change its view while it is typed into.
+  // The view depends on the length at detection time, so that it does not switch while the user types.
   const detectedLength = ref(initial?.length ?? 0);
   const shown = computed(() => shownMode(mode.value, detected.value, detectedLength.value));
   const lineEnding = computed(() => lineEndingOf(text.value));
@@ -103,7 +102,7 @@ function useDecodedValue(initial: NodeData, mode: Readonly<Ref<ViewMode>>) {
   return { detected, shown, text, bom, lineEnding, longLine, decode };
 }
 
-/** @param change hands new bytes to the store */
+/** @param change Passes the edited bytes to the store. */
 export function useValueView(
   data: () => NodeData,
   change: (data: NodeData) => void,
@@ -113,7 +112,7 @@ export function useValueView(
   const { decode, ...decoded } = useDecodedValue(data(), mode);
   const { detected, shown, text, bom } = decoded;
   const { problem, checkNow, checkSoon } = useSyntaxCheck(text, () => shown.value.mode);
-  /** The bytes that this view made last: when they come back from the store, there is nothing to do. */
+  /** The bytes that this model produced last. When the store returns the same bytes, they need not be decoded again. */
   let own: NodeData | undefined;
 
   function adopt(next: NodeData, found = detect(next)): void {

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The servers of the connect string, each asked for itself: who leads, who lags, who does not answer and why. */
+/**
+ * Queries each server of the connect string, and shows which one is the leader, which ones lag, and why any server does
+ * not respond.
+ */
 import { RefreshCw, ServerOff } from '@lucide/vue';
 import { computed } from 'vue';
 import { isLeaderless } from '../../../core/cluster/ensemble-status.ts';
@@ -156,7 +159,7 @@ whileOnScreen(
   outline-offset: -2px;
 }
 
-/* Columns keep their places while roles and figures change. */
+/* A fixed layout keeps the columns in place when roles and metrics change. */
 table {
   width: max(100%, 1190px);
   table-layout: fixed;
@@ -193,7 +196,7 @@ th.numeric {
   text-align: end;
 }
 
-/* The counter is the second half of the zxid, which stays. */
+/* A narrow panel hides the counter column, because the zxid column already contains the counter. */
 @container (max-width: 1160px) {
   table {
     width: max(100%, 960px);

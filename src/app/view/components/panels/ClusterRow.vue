@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One server. What it did not tell is shown as not told, and why. */
+/** One server in the cluster table. If the server did not report a value, the row says so and gives the reason. */
 import { Crown, Ellipsis, MapPin, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ServerStatus } from '../../../contract/cluster.ts';
@@ -27,16 +27,16 @@ const { explainFailure } = useHealthText();
 const ensembles = useHealthStore();
 const controlFinders = serverControlProviders.items.map((useProvider) => useProvider());
 
-/** A server that this app runs can be stopped and killed from here. */
+/** The matching local server, if this app runs it. It can then be stopped and killed from this row. */
 const local = computed(() => controlFinders.flatMap((find) => find(profileId, server.server) ?? [])[0]);
 
 const state = computed(() => ensembles.stateOf(profileId, server.server));
-/** Why a server that this app runs does not answer. */
+/** The state of a local server that is not running, or null otherwise. */
 const endedHere = computed(() => {
   const own = local.value?.state;
   return own === undefined || own === 'running' ? null : own;
 });
-/** The colour of the row. */
+/** The reachability of the server, which determines the row's colour. */
 const reach = computed(() => {
   if (state.value === 'up') return 'up';
   if (state.value === 'pending') return 'unknown';
@@ -44,7 +44,7 @@ const reach = computed(() => {
     ? 'down'
     : 'silent';
 });
-/** It is down because somebody wanted that: nothing to be alarmed about. */
+/** Whether the user stopped the server on purpose, in which case it is not shown as an error. */
 const rests = computed(() => endedHere.value === 'stopped');
 const answers = computed(() => reach.value === 'up');
 const outliers = computed(() => outliersOf(server, all));
@@ -55,7 +55,7 @@ const show = (value: number | null): string => (value === null ? '–' : number(
 const latency = computed(() => {
   const value = server.latencyMs;
   if (value === null) return { shown: '–', range: undefined };
-  // Below ten, tenths tell servers apart.
+  // Below 10 ms, one decimal place is needed to distinguish the servers.
   const avg = number(value.avg < 10 ? Math.round(value.avg * 10) / 10 : Math.round(value.avg));
   return {
     shown: t('panels.clusterPanel.latencyValue', { avg }),
@@ -257,7 +257,7 @@ td {
     display: none;
   }
 
-  /* Its sign stays, with the words for the pointer and the screen reader. */
+  /* Hides the badge's text visually. The icon remains, and the tooltip and screen readers still have the text. */
   .here {
     position: absolute;
     width: 1px;
@@ -276,7 +276,7 @@ td {
   white-space: normal;
 }
 
-/* The table is wider than its place: the words stay beside the name. */
+/* When the table scrolls horizontally, the explanation stays next to the server name. */
 @container (max-width: 860px) {
   .words {
     position: sticky;

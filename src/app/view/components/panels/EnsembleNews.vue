@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Where the ensemble and the saved connection differ on its servers: a line for each, with what can be done. */
+/**
+ * Shows one notice, with a fix, for each difference between the ensemble's members and the servers in the saved
+ * connection.
+ */
 import { Info } from '@lucide/vue';
 import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';

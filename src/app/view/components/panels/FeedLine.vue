@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One entry of the feed on one line: when, what, where. */
+/** One entry of the event feed, with its time, type and path. */
 import { CircleDot, CirclePlus, Eraser, Link2, Link2Off, Pencil, Trash2, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Everything that happened on one connection, newest first: watch events, own writes, the session, and gaps as gaps. */
+/**
+ * The event feed of one connection, newest first: watch events, this app's writes, session events, and gaps in which
+ * events may have been missed.
+ */
 import { ChevronDown, ChevronRight, Eraser, Pause, Play, Radio } from '@lucide/vue';
 import { computed, ref, shallowRef } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
@@ -33,7 +36,7 @@ const KINDS = ['all', 'yours', 'watch', 'session', 'write'] as const;
 const kind = ref<(typeof KINDS)[number]>('all');
 const pathFilter = ref<string>('');
 const expanded = shallowRef<ReadonlySet<number>>(new Set());
-/** The rows as they were when it was paused. */
+/** The rows at the time when the feed was paused, or null while it is not paused. */
 const frozen = shallowRef<readonly FeedRow[] | null>(null);
 
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
@@ -47,7 +50,7 @@ const behind = computed(() => {
 });
 const options = computed(() => KINDS.map((value) => ({ value, label: t(`panels.feedPanel.kinds.${value}`) })));
 
-/** Holes and gaps pass every filter: nobody knows what would have been in them. */
+/** Dropped entries and gaps match every filter, because their content is unknown. */
 function passes(row: FeedRow): boolean {
   if (isMissing(row) || row.kind === 'gap') return true;
   if (kind.value === 'yours' ? row.watchId === null : kind.value !== 'all' && row.kind !== kind.value) return false;

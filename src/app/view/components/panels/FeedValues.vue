@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The old and the new value of a change, as far as they were kept, side by side with the lines that differ marked. */
+/** Shows the retained part of a change's old and new value side by side, and highlights the lines that differ. */
 import { computed } from 'vue';
 import { hexLines } from '../../editor/value/hex-text.ts';
 import { sidesOf } from '../../editor/value/layered-value.ts';
@@ -15,7 +15,7 @@ const { entry } = defineProps<{ entry: FeedEntry }>();
 const { t } = useText();
 const { bytes } = useFormat();
 
-/** The app keeps at most this much of each value. */
+/** The backend retains at most this many bytes of each value. */
 const KEPT_BYTES_MAX = 4096;
 
 const inside = computed(() => sidesOf([entry.before ?? null, entry.after ?? null]));

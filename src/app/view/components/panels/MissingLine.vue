@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A hole in a list of entries, drawn as one. */
+/** A row that marks a range of entries that are missing from a log. */
 import { TriangleAlert } from '@lucide/vue';
 import { useText } from '../../i18n/use-text.ts';
 

@@ -1,7 +1,7 @@
 <script setup lang="ts" generic="T">
 /**
- * Rows of a log, newest at the top. While the list is scrolled away from the top, or shows an open row, it stands still
- * when rows come in above, and says how many. Enter and Space on the active row are told to the owner.
+ * A log list with the newest row at the top. While it is scrolled down or shows an expanded row, new rows do not move
+ * the content, and a button shows their count. Enter emits `open` and Space emits `toggle` for the active row.
  */
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
@@ -15,7 +15,7 @@ const {
 } = defineProps<{
   items: readonly T[];
   heightOf: (item: T) => number;
-  /** A number that stays with the item and is the same for no other; rises from bottom to top. */
+  /** Returns a stable, unique id for an item. Newer items have higher ids. */
   idOf: (item: T) => number;
   isOpen?: ((item: T) => boolean) | undefined;
   label: string;
@@ -38,10 +38,10 @@ const active = computed(() =>
   activeId.value === null ? -1 : items.findIndex((item) => idOf(item) === activeId.value),
 );
 const itemAt = (at: number): T => items[at] as T;
-/** The list may ask for rows that have just gone. */
+/** Returns 0 for an index past the end, because the list may ask for rows that were just removed. */
 const heightAt = (at: number): number => (at < items.length ? heightOf(itemAt(at)) : 0);
 
-/** Rows that come in above push the scroll position down by their height, so that what is read stays in place. */
+/** When rows are added at the top, scrolls down by their height so that the visible rows stay in place. */
 watch(
   () => items,
   (next, before) => {
@@ -55,7 +55,7 @@ watch(
   },
 );
 
-/** A row that opens is brought into view whole. */
+/** Scrolls the active row fully into view when it expands. */
 watch(
   () => (active.value < 0 ? 0 : heightOf(itemAt(active.value))),
   (now, before) => {
@@ -66,7 +66,7 @@ watch(
 function onKey(event: KeyboardEvent): void {
   const item = items[active.value];
   if (item === undefined || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
-  // Keys in a button of a row are the button's.
+  // Ignore key presses that belong to a control inside a row.
   if ((event.target as HTMLElement).closest('button, input, pre')) return;
   if (event.key === 'Enter') emit('open', item);
   else if (event.key === ' ') emit('toggle', item);

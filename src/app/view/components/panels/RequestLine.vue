@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One request on one line, in the grid of RequestsPanel. */
+/** One request in the request log. It uses the column grid of RequestsPanel. */
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';

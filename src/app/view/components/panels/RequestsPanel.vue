@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Every request that was sent on one connection, newest first, with its time, size and result. */
+/** Lists the requests sent on one connection, newest first, with the time, size and result of each. */
 import { ScrollText } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';

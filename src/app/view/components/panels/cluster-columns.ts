@@ -17,7 +17,7 @@ export const CLUSTER_COLUMNS = [
 ] as const;
 export type ClusterColumn = (typeof CLUSTER_COLUMNS)[number];
 
-/** Columns of figures, aligned at their end. */
+/** The columns that hold numbers and are right-aligned. */
 export const NUMERIC_COLUMNS: ReadonlySet<ClusterColumn> = new Set([
   'epoch',
   'counter',

@@ -1,4 +1,4 @@
-/** How entries of the feed are told to people. */
+/** Formats the entries of the event feed for display. */
 
 import type { FeedEntry } from '../../stores/feed.ts';
 import type { Text } from '../../i18n/use-text.ts';
@@ -21,13 +21,16 @@ export function toneOf({ kind, type }: FeedEntry): Tone {
   return TONES[type] ?? (kind === 'session' ? 'session' : 'plain');
 }
 
-/** What happened, in a few words; a type that is not known here is shown as it came. */
+/** Returns a short label for the entry's type. An unknown type is shown untranslated. */
 export function whatOf({ kind, type }: FeedEntry, text: Text): string {
   if (kind === 'gap') return text.t('panels.feedPanel.gap');
   return text.any(`panels.feedPanel.${kind === 'write' ? 'wrote' : 'types'}.${type}`) ?? type;
 }
 
-/** Whose watch an event came to, as a few words; null for what is no watch event. */
+/**
+ * Says whether the user or the app set the watch that received an event. Returns null if the entry is not a watch
+ * event.
+ */
 export function whoseOf({ kind, watchId, watchKind }: FeedEntry, { t }: Text): string | null {
   if (kind !== 'watch') return null;
   if (watchId === null || watchKind === undefined) return t('panels.feedPanel.apps');

@@ -1,4 +1,6 @@
-/** What an ensemble says of its servers and the saved connection does not, and what can be done about it. */
+/**
+ * Reports how the ensemble's members differ from the saved connection, and offers actions that update the connection.
+ */
 
 import { computed, onScopeDispose, watch, type ComputedRef } from 'vue';
 import type { EnsembleNews } from '../../../contract/connections.ts';
@@ -12,11 +14,14 @@ import { useToastsStore } from '../../stores/toasts.ts';
 
 export interface EnsembleNewsUse {
   readonly news: ComputedRef<EnsembleNews | undefined>;
-  /** In words; empty where there is nothing to say. */
+  /** A message that lists the server names that cannot be resolved. It is empty if there are none. */
   readonly unknown: ComputedRef<string>;
-  /** Opens the settings of the connection with a line for each name, and its address where the servers tell it. */
+  /**
+   * Opens the connection dialog with an address mapping for each unresolved name. The address is prefilled if the
+   * servers report it.
+   */
   readonly enterAddresses: () => Promise<void>;
-  /** Saves the servers as they are now. */
+  /** Saves the ensemble's current members as the connect string. */
   readonly takeOver: () => Promise<void>;
 }
 
@@ -30,7 +35,7 @@ export function useEnsembleNews(connectionId: () => string): EnsembleNewsUse {
 
   const connection = computed(() => connections.byId.get(connectionId()));
   const profile = computed(() => profiles.byId(connection.value?.profileId ?? ''));
-  // Without a saved connection there is nothing to differ from, or to write to.
+  // Without a saved connection, there is nothing to compare with or to update.
   const news = computed(() => (profile.value === undefined ? undefined : connection.value?.ensemble));
   const unknown = computed(() => {
     const names = news.value?.unknownNames ?? [];
@@ -64,7 +69,10 @@ export function useEnsembleNews(connectionId: () => string): EnsembleNewsUse {
   return { news, unknown, enterAddresses, takeOver };
 }
 
-/** Says once for each connection, and again when they are others, that names of its servers lead nowhere from here. */
+/**
+ * Shows a toast if some server names cannot be resolved from this machine. It appears once per connection, and again
+ * when the names change.
+ */
 export function useUnknownNamesNote(connectionId: () => string): void {
   const { t } = useText();
   const toasts = useToastsStore();

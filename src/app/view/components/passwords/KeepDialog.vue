@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Where passwords are kept from now on: the keychain, a file under a passphrase, or nowhere. Also changes the passphrase. */
+/**
+ * Lets the user select where passwords are stored: in the keychain, in a file encrypted with a passphrase, or only in
+ * memory. It also changes the passphrase.
+ */
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 import { computed, ref } from 'vue';
 import type { SecretsState } from '../../../contract/secrets.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What is asked about saved passwords, over whatever else is open. */
+/** Renders the dialogs that unlock and configure password storage, on top of any other dialog. */
 import { useKeepingStore } from '../../stores/keeping.ts';
 import KeepDialog from './KeepDialog.vue';
 import UnlockDialog from './UnlockDialog.vue';

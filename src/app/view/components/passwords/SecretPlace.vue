@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Says in words where passwords are kept, and lets the person decide otherwise. */
+/** Says where passwords are stored, with a button to change that. */
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useKeepingStore } from '../../stores/keeping.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Asks for the passphrase of the saved passwords, once a run. Closing it goes on without them. */
+/**
+ * Prompts for the passphrase of the saved passwords, once per app run. If the user closes the dialog, the app continues
+ * without them.
+ */
 import { ref } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The box of a row that can be chosen. The row says to assistive technology whether it is, and takes the keys. */
+/**
+ * The purely visual checkbox of a selectable row. The row itself exposes the selection to screen readers and handles
+ * the keys.
+ */
 import { Check, Minus } from '@lucide/vue';
 
 const { state } = defineProps<{ state: 'all' | 'some' | 'none' }>();

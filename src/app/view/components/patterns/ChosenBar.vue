@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Below a list in which rows are chosen: how many, then what can be done to all of them, what destroys last. */
+/**
+ * The toolbar below a list with selected rows. It shows their count and the bulk actions, with destructive actions
+ * last.
+ */
 import { Ellipsis, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
@@ -16,7 +19,7 @@ const {
 } = defineProps<{
   count: number;
   items: readonly MenuAction[];
-  /** There is room for one button, which opens them as a menu. */
+  /** Whether to collapse the actions into one menu button, for narrow panes. */
   narrow?: boolean | undefined;
 }>();
 const emit = defineEmits<{ clear: [] }>();

@@ -1,7 +1,7 @@
 <script setup lang="ts" generic="Row">
 /**
- * A table for tens to thousands of things: sorted by its heads, in groups if wished, one row chosen by click or keys.
- * In: columns and rows. The first cell of a row is its button, so that Tab, arrows and Enter do all that a pointer does.
+ * A table for up to a few thousand rows, with sortable columns, optional groups and single selection. The first cell of
+ * each row is a button, so that Tab, the arrow keys and Enter can do everything that the mouse can.
  */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
 import { computed, ref, useTemplateRef } from 'vue';
@@ -19,7 +19,7 @@ import {
   type Order,
 } from './table-rows.ts';
 
-/** More rows at once are a burden for the window and help nobody. */
+/** The number of rows rendered per page. Rendering more at a time would slow down the UI. */
 const PAGE = 200;
 
 const {
@@ -32,23 +32,23 @@ const {
   counts = undefined,
   rowsAtFirst = PAGE,
 } = defineProps<{
-  /** What the rows are, spoken. */
+  /** The name of the table for screen readers. */
   label: string;
   columns: readonly Column<Row>[];
-  /** In the order that is best without anybody's choice. */
+  /** The rows in their default order. */
   rows: readonly Row[];
   keyOf: (row: Row) => string;
-  /** The name of the group that a row stands in. */
+  /** Returns the name of the group that a row belongs to. */
   groupOf?: ((row: Row) => string) | undefined;
-  /** Whether a row counts beside its group's name; all do without this. */
+  /** Returns whether a row is included in the count next to its group's name. By default, every row is. */
   counts?: ((row: Row) => boolean) | undefined;
-  /** Fewer than a page, where other tables follow. */
+  /** The number of rows shown initially. Use less than a full page if other tables follow this one. */
   rowsAtFirst?: number | undefined;
-  /** A filter stands before it: without rows, that is why. */
+  /** Whether the rows are filtered. An empty table then says that nothing matches. */
   filtered?: boolean | undefined;
-  /** How it is sorted at first. */
+  /** The initial sort order. */
   first?: Order | null | undefined;
-  /** `changed` flashes once. */
+  /** Returns the style of a row. A `changed` row flashes once. */
   toneOf?: ((row: Row) => 'changed' | 'faint' | null) | undefined;
 }>();
 const selected = defineModel<string | null>('selected', { default: null });
@@ -101,7 +101,7 @@ function choose(row: Row): void {
   selected.value = selected.value === key ? null : key;
 }
 
-/** Arrow keys go from row to row, as in a list; Escape lets the chosen one go, which closes its detail. */
+/** The arrow keys move between rows. Escape clears the selection, which closes the detail pane. */
 function onKey(event: KeyboardEvent): void {
   if (event.key === 'Escape') selected.value = null;
   const step = { ArrowDown: 1, ArrowUp: -1, Home: -Infinity, End: Infinity }[event.key];
@@ -190,7 +190,7 @@ function onKey(event: KeyboardEvent): void {
 </template>
 
 <style scoped>
-/* Rows reach past the text on both sides, so that a mark does not touch the letters. */
+/* Rows extend past the text on both sides, so that the highlight does not touch the text. */
 .row {
   display: grid;
   grid-template-columns: var(--columns);
@@ -211,7 +211,7 @@ function onKey(event: KeyboardEvent): void {
   text-align: end;
 }
 
-/* Figures end where the next text begins: they need more between them. */
+/* A right-aligned number followed by left-aligned text needs extra space between them. */
 .row > .numeric + :not(.numeric) {
   padding-inline-start: var(--s-2);
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A part of a detail: a heading with a figure, facts as pairs, and what else stands in the slot. */
+/** A section of a detail pane, with a heading, an optional count, label-value pairs and a slot for other content. */
 const {
   title = undefined,
   note = undefined,

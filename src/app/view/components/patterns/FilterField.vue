@@ -1,9 +1,9 @@
 <script setup lang="ts">
-/** Narrows the rows that are there; it asks nobody. Escape empties it. */
+/** A field that filters the loaded rows without sending a request. Escape clears it. */
 import { ListFilter } from '@lucide/vue';
 
 const { label } = defineProps<{
-  /** What is looked at, e.g. "Filter by path, client or machine": spoken, and shown while it is empty. */
+  /** The placeholder and accessible name, which says what is searched, such as "Filter by path, client or machine". */
   label: string;
 }>();
 const model = defineModel<string>({ required: true });

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Something odd in one sentence, under it what follows from it, and at the right the one thing to do. */
+/** One finding: the problem in a sentence, its consequence below, and an optional fix button on the right. */
 import { CircleAlert, Info, TriangleAlert } from '@lucide/vue';
 import type { Confidence } from '../../../../core/model/confidence.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -12,7 +12,7 @@ const {
   text = undefined,
   repair = undefined,
 } = defineProps<{
-  /** Wrong by now; risky; only to know. */
+  /** The severity: `wrong` is an error, `risky` is a warning, and `note` is for information. */
   tone: 'wrong' | 'risky' | 'note';
   confidence?: Confidence | undefined;
   title: string;

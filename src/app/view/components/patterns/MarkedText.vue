@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A line in which one piece is tinted: what was found, what goes, what comes. */
+/** A line of text with one highlighted part: a search match, removed text or inserted text. */
 import type { Marked } from './marked-text.ts';
 
 defineProps<{ text: Marked; tone: 'found' | 'goes' | 'comes' }>();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-/** A bar beside a number; the number says the same. */
+/** A bar that visualizes the number next to it. It is hidden from screen readers, because the number says the same. */
 defineProps<{
-  /** From 0 to 1. */
+  /** The filled fraction of the bar, from 0 to 1. */
   share: number;
   tone?: 'accent' | 'wrong' | 'risky' | null | undefined;
 }>();

@@ -1,12 +1,14 @@
 <script setup lang="ts">
-/** What is known of the chosen row, beside the table. Escape closes it; what can be done stands last. */
+/**
+ * The pane next to a table that shows details of the selected row. Escape closes it. By convention, actions come last.
+ */
 import { X } from '@lucide/vue';
 import { useText } from '../../i18n/use-text.ts';
 import IconButton from '../base/IconButton.vue';
 
 const { title, address = undefined } = defineProps<{
   title: string;
-  /** A path, an address, an id: what the title is a name for. */
+  /** The path, address or id of the item that the title names. */
   address?: string | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The head of a column that sorts. Its arrow points down where the largest or newest stands first. */
+/** The header button of a sortable column. Its arrow points down when the largest or newest row is first. */
 import { ArrowDown, ArrowUp } from '@lucide/vue';
 import type { Direction } from './table-rows.ts';
 

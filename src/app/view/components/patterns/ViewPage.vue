@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
- * The frame of a view in a tab: the answer as its title, a line on where it comes from, its own choices at the right;
- * below it what it shows, and beside it the detail of what is chosen. What stands in the slot `about` is parted by dots.
+ * The common layout of a view in a tab. The header has a title that states the main result, a line about the data's
+ * source, and tools on the right. The content is below it, with a detail pane at the side. Items in the `about` slot
+ * are separated by dots.
  */
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -15,16 +16,16 @@ const {
   failed = undefined,
   refresh = undefined,
 } = defineProps<{
-  /** The view's name, spoken. */
+  /** The name of the view for screen readers. */
   label: string;
   title: string;
-  /** There is no answer yet: the title says what is being done. */
+  /** Whether the first result is still loading. The title then describes the running operation. */
   waiting?: boolean | undefined;
-  /** Of the last reading; it stands above what was read before. */
+  /** The error of the last load. It is shown above the previously loaded content. */
   failure?: Failure | null | undefined;
-  /** What could not be done then. */
+  /** The title of that error, which names the operation that failed. */
   failed?: string | undefined;
-  /** Reads it again: by F5, and by the button of a failure. */
+  /** Reloads the view. It is called on F5 and by the error's Retry button. */
   refresh?: (() => unknown) | undefined;
 }>();
 const { t } = useText();
@@ -76,7 +77,7 @@ useCommand(
   max-width: var(--content-max);
 }
 
-/* In a wide window the detail stays beside its table. */
+/* Limits the page width, so that the detail pane stays next to its table in a wide window. */
 .view:has(> aside) > .page {
   max-width: calc(var(--content-max) + 2 * var(--s-6));
 }
@@ -112,7 +113,7 @@ h2 {
   gap: var(--s-2);
 }
 
-/* It gives way first, so that the rows stay where they are when a detail opens. */
+/* The filter field shrinks first, so that the rows do not move when the detail pane opens. */
 .tools > :deep(.filter) {
   flex: 1 1 auto;
   width: 120px;
@@ -127,7 +128,10 @@ h2 {
   color: var(--text-muted);
   font-variant-numeric: tabular-nums;
 
-  /* A dot stands in the gap before its part: at the beginning of a line that is outside, and cut off. */
+  /*
+   * Each separator dot is drawn in the gap before its item. At the start of a line, it falls outside the box and is
+   * clipped.
+   */
   clip-path: inset(-4px);
 }
 

@@ -1,4 +1,7 @@
-/** A piece of a value with what stands around it, as a list shows it: in one line, the piece in sight, secrets dotted out. */
+/**
+ * Formats a match and its surrounding text for a list row. The result is a single line that keeps the match visible and
+ * masks secrets.
+ */
 
 import { harmless } from '../../../../core/model/visible-text.ts';
 import { HIDDEN, isSecret, withoutSecrets } from '../../../../core/values/secrets.ts';
@@ -9,7 +12,7 @@ export interface Marked {
   readonly after: string;
 }
 
-/** Characters before the piece. */
+/** The maximum number of characters shown before the match. */
 const LEAD_MAX = 28;
 
 function dottedOut(path: string, { before, match, after }: Marked): Marked {
@@ -21,7 +24,7 @@ function dottedOut(path: string, { before, match, after }: Marked): Marked {
     : { before: '', match: '', after: whole };
 }
 
-/** @param path of the node, whose name may say that all of it is secret */
+/** @param path The znode's path. If its name indicates a secret, the whole value is masked. */
 export function toShow(path: string, text: Marked, revealed: boolean): Marked {
   const { before, match, after } = revealed ? text : dottedOut(path, text);
   const inLine = (part: string): string => harmless(part.replace(/\r\n?|\n/g, '↵'));

@@ -1,21 +1,21 @@
-/** What a table shows: its rows sorted, in groups, and no more of them than somebody can read. */
+/** Sorts, groups and limits the rows of a data table. */
 
 export interface Column<Row> {
-  /** Also the name of the slot that draws its cells. */
+  /** The id of the column, which is also the name of the slot that renders its cells. */
   readonly key: string;
   readonly label: string;
-  /** As in `grid-template-columns`. */
+  /** The column width, in the syntax of `grid-template-columns`. */
   readonly width: string;
-  /** What a cell says where no slot draws it. */
+  /** Returns the text of a cell. It is used if no slot renders the cell. */
   readonly text?: (row: Row) => string;
   readonly mono?: boolean;
-  /** At the right, with figures of one width. */
+  /** Whether the column is right-aligned with tabular digits. */
   readonly numeric?: boolean;
-  /** Left out where there is little room: the detail repeats it. */
+  /** Whether the column is hidden in a narrow table. The detail pane must then show the same information. */
   readonly spare?: boolean;
-  /** Makes it sortable: what comes first stands above in the usual direction. */
+  /** Makes the column sortable. It defines the order on the first click, and a second click reverses it. */
   readonly compare?: (one: Row, other: Row) => number;
-  /** Whether `compare` puts the largest or newest first; without this, that of a numeric column does. */
+  /** Whether `compare` puts the largest or newest row first. The default is the value of `numeric`. */
   readonly largestFirst?: boolean;
 }
 
@@ -29,7 +29,7 @@ export interface Group<Row> {
   readonly rows: readonly Row[];
 }
 
-/** Rows in an order; those that are equal stay as they came. */
+/** Sorts the rows by the column named in `order`. The sort is stable. */
 export function inOrder<Row>(
   rows: readonly Row[],
   columns: readonly Column<Row>[],
@@ -40,7 +40,7 @@ export function inOrder<Row>(
   return order?.reversed === true ? rows.toSorted((one, other) => compare(other, one)) : rows.toSorted(compare);
 }
 
-/** The order that a click on a column's head asks for. */
+/** Returns the sort order after a click on the header of the column `key`. */
 export const nextOrder = (order: Order | null, key: string): Order => ({
   key,
   reversed: order?.key === key && !order.reversed,
@@ -48,11 +48,11 @@ export const nextOrder = (order: Order | null, key: string): Order => ({
 
 export type Direction = 'ascending' | 'descending';
 
-/** How a column runs, if the rows are sorted by it. */
+/** Returns the sort direction of a column, or undefined if the table is not sorted by it. */
 export const directionOf = (order: Order | null, key: string, largestFirst: boolean): Direction | undefined =>
   order?.key !== key ? undefined : order.reversed === largestFirst ? 'ascending' : 'descending';
 
-/** Groups in the order in which their first rows stand. */
+/** Groups the rows by name. The groups are ordered by their first row. */
 export function inGroups<Row>(rows: readonly Row[], groupOf: (row: Row) => string): readonly Group<Row>[] {
   const groups = new Map<string, Row[]>();
   for (const row of rows) {
@@ -64,7 +64,7 @@ export function inGroups<Row>(rows: readonly Row[], groupOf: (row: Row) => strin
   return [...groups].map(([name, members]) => ({ name, rows: members }));
 }
 
-/** As much of each group as fits into so many rows, the first groups first. */
+/** Truncates the groups to `maxRows` rows in total, filling the earlier groups first. */
 export function firstOf<Row>(groups: readonly Group<Row>[], most: number): readonly Group<Row>[] {
   let left = most;
   const shown: Group<Row>[] = [];

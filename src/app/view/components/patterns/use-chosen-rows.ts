@@ -1,4 +1,4 @@
-/** Which rows of a table are chosen, by clicks and keys (the rules: base/chosen-rows.ts). */
+/** Manages the multi-row selection of a table from clicks and key presses. */
 
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
 import { allOf, NONE_CHOSEN, ranged, stillThere, type ChosenRows } from '../../base/chosen-rows.ts';
@@ -9,30 +9,37 @@ import type { MenuAction } from '../base/menu-item.ts';
 type State = 'all' | 'some' | 'none';
 
 export interface ChoosableRows {
-  /** Of all that can be chosen, in their order; what leaves it is no longer chosen. */
+  /** The names of all selectable rows, in display order. A name that is removed from this list is deselected. */
   readonly names: Readonly<Ref<readonly string[]>>;
-  /** The row that the keyboard is on. */
+  /** The index of the row that has the keyboard cursor. */
   readonly active: Readonly<Ref<number>>;
-  /** Where rows stand in groups: the names that a row stands for, and those in sight, over which a range runs. */
+  /**
+   * For grouped rows: `namesAt` returns the names that a row represents, and `getVisibleNames` returns the names that a
+   * range selection can span.
+   */
   readonly groups?: { readonly namesAt: (at: number) => readonly string[]; readonly inSight: () => readonly string[] };
 }
 
 export interface RowChoice {
   readonly names: ComputedRef<readonly string[]>;
-  /** Of these, or of all. */
+  /** Returns whether all, some or none of the given names are selected. The default is all rows. */
   readonly stateOf: (some?: readonly string[]) => State;
-  /** Chooses these, or all; none of them where all were. */
+  /** Selects the given names (by default, all rows), or deselects them if they are all selected already. */
   readonly toggle: (some?: readonly string[]) => void;
   readonly clear: () => void;
-  /** @returns whether the click on a row chose something, and so means nothing else */
+  /** @returns True if the click was a selection gesture, in which case the caller must not handle it further. */
   readonly click: (at: number, event: MouseEvent) => boolean;
-  /** After the keys that move have moved. @returns whether the key was used */
+  /**
+   * Handles a key press. Call this after the list has moved its active row.
+   *
+   * @returns True if the key was handled.
+   */
   readonly key: (event: KeyboardEvent) => boolean;
 }
 
 const MOVES: readonly string[] = ['ArrowDown', 'ArrowUp', 'PageDown', 'PageUp', 'Home', 'End'];
 
-/** @param chosen where the choice is kept, if somebody else owns it */
+/** @param selection The ref that stores the selection, if the caller owns it. */
 export function useChosenRows(
   { names, active, groups }: ChoosableRows,
   chosen: Ref<ChosenRows> = shallowRef(NONE_CHOSEN),
@@ -40,7 +47,7 @@ export function useChosenRows(
   const namesAt = groups?.namesAt ?? ((at: number) => names.value.slice(at, at + 1));
   const isEmpty = computed(() => chosen.value.names.size === 0);
   const has = (name: string): boolean => chosen.value.names.has(name);
-  /** Where the keyboard was before: a range begins there. */
+  /** The previously active row, at which a range selection starts. */
   let before: string | undefined;
   watch(
     () => (isEmpty.value ? null : names.value),
@@ -57,7 +64,7 @@ export function useChosenRows(
   );
 
   const stateAmong = (some: readonly string[]): State => (!some.some(has) ? 'none' : some.every(has) ? 'all' : 'some');
-  // All names are asked for only once something is chosen: there may be a million.
+  // Avoid reading all names while nothing is selected, because there may be a million.
   const stateOf = (some?: readonly string[]): State => (isEmpty.value ? 'none' : stateAmong(some ?? names.value));
   function toggle(some = names.value): void {
     const next = new Set(chosen.value.names);
@@ -68,7 +75,10 @@ export function useChosenRows(
   function clear(): void {
     chosen.value = NONE_CHOSEN;
   }
-  /** With Shift the range reaches to that row; whoever goes there without begins the next range there. */
+  /**
+   * With Shift, extends the selection to the row. Without Shift, resets the anchor so that the next range starts at
+   * that row.
+   */
   function goTo(at: number, shift: boolean): boolean {
     const [to] = namesAt(at);
     const order = shift ? (groups?.inSight() ?? names.value) : [];
@@ -98,7 +108,11 @@ export function useChosenRows(
   };
 }
 
-/** The keys of a node's command mean all that are chosen. @returns whether the key was one of them */
+/**
+ * Runs the bulk action whose keyboard shortcut was pressed.
+ *
+ * @returns True if the key belongs to one of the actions.
+ */
 export function pressOnChosen(event: KeyboardEvent, actions: readonly MenuAction[]): boolean {
   const command = commandFor(event, isMac, ['tree', 'global']);
   const action = actions.find(({ id }) => id === command);

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One saved connection: a click opens it, its menu does the rest. */
+/** One saved connection on the start page. A click opens it, and its menu has the other actions. */
 import { Copy, Ellipsis, FilePen, FolderOpen, Link2, Lock, Trash2 } from '@lucide/vue';
 import { computed } from 'vue';
 import type { Profile } from '../../../contract/connections.ts';
@@ -19,7 +19,7 @@ import HealthLine from '../status/HealthLine.vue';
 
 const { profile } = defineProps<{
   profile: Profile;
-  /** Named where it does not stand under it. */
+  /** The group name to show in the row. It is null if the row is already listed under its group. */
   group: string | null;
   isOpen: boolean;
   busy: boolean;
@@ -33,7 +33,7 @@ const ensembles = useHealthStore();
 const opened = computed(() =>
   profile.lastOpenedMs === null ? t('start.never') : ago(profile.lastOpenedMs, app.nowMs),
 );
-/** Only of what is open: nothing is connected to unasked. */
+/** Health is available only for open connections, because the app never connects unless the user asks it to. */
 const ensemble = computed(() => ensembles.ofProfile(profile.id));
 const openedAt = computed(() => (profile.lastOpenedMs === null ? undefined : dateTime(profile.lastOpenedMs)));
 const menu = computed<MenuItem[]>(() => [
@@ -140,7 +140,7 @@ td {
   font-size: var(--text-sm);
 }
 
-/* Two lines need air around them. */
+/* A cell with two lines needs vertical padding. */
 .servers:has(.ensemble) {
   padding-block: 5px;
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The saved connections, by group. */
+/** Lists the saved connections by group. */
 import type { Profile } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
 import ProfileRow from './ProfileRow.vue';

@@ -1,4 +1,7 @@
-/** Saved connections as the start page shows them: filtered, the recent ones first, the rest by group. Each stands in one place. */
+/**
+ * Filters and groups the saved connections for the start page, with recently opened ones first. Each connection appears
+ * only once.
+ */
 
 import type { Profile } from '../../../contract/connections.ts';
 
@@ -9,7 +12,7 @@ export interface ProfileGroup {
 }
 
 const RECENT_MAX = 4;
-/** Fewer connections than this are seen at a glance as they are. */
+/** With fewer connections than this, the list is short enough to need no Recent group. */
 const RECENT_FROM = 6;
 
 export interface GroupTitles {
@@ -17,7 +20,7 @@ export interface GroupTitles {
   readonly ungrouped: string;
 }
 
-/** Whether a connection has every word of the search in its name, group or servers. */
+/** Returns true if every search term occurs in the connection's name, group or connect string. */
 export function matchesSearch(profile: Profile, search: string): boolean {
   const text = `${profile.name}\n${profile.group ?? ''}\n${profile.connectString}`.toLowerCase();
   return search
@@ -32,7 +35,7 @@ function recentOf(profiles: readonly Profile[]): readonly Profile[] {
   return opened.sort((a, b) => (b.lastOpenedMs ?? 0) - (a.lastOpenedMs ?? 0)).slice(0, RECENT_MAX);
 }
 
-/** @param collator orders names and groups in the person's language */
+/** @param collator Sorts connection and group names for the user's language. */
 export function groupProfiles(
   profiles: readonly Profile[],
   search: string,

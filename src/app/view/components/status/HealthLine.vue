@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** An ensemble's health in one sentence, with its sign; who is missing comes with the pointer. */
+/** Shows an ensemble's health as an icon and one sentence. The tooltip names the unavailable servers. */
 import { computed } from 'vue';
 import type { HealthView } from '../../stores/status-store.ts';
 import ConfidenceBadge from '../patterns/ConfidenceBadge.vue';
@@ -8,7 +8,7 @@ import { useHealthText } from './use-health-text.ts';
 
 const { view, judged = false } = defineProps<{
   view: HealthView;
-  /** Good news are said in words too. */
+  /** Whether to say "Healthy" explicitly when there is no problem. */
   judged?: boolean | undefined;
 }>();
 const { line, judgement, full } = useHealthText();

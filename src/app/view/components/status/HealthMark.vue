@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The sign of an ensemble's health: its shape says as much as its colour. Decorative: the words stand beside it. */
+/**
+ * The icon for an ensemble's health. Each state has its own shape as well as its own colour. The icon is decorative,
+ * because the status text appears next to it.
+ */
 import { CircleAlert, CircleCheck, CircleDashed, TriangleAlert } from '@lucide/vue';
 import type { EnsembleHealth } from '../../stores/status-store.ts';
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Says each change of an ensemble's health once, for whoever hears the window instead of seeing it: the places that
- * show it are silent. What passes by itself within a moment, as an election, is not said.
+ * Announces each change of an ensemble's health to screen readers once. The visible health indicators are not live
+ * regions. Short transient states, such as a leader election, are not announced.
  */
 import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
@@ -18,7 +18,9 @@ const connections = useConnectionsStore();
 const health = useHealthStore();
 
 const news = ref<string>('');
-/** By profile: an ensemble that is open and runs here is told of once. */
+/**
+ * The status texts are keyed by profile ID, so that a local ensemble with an open connection is announced only once.
+ */
 const now = computed<ReadonlyMap<string, string>>(() => {
   const out = new Map<string, string>();
   for (const lab of listLocalEnsembles()) {
@@ -34,7 +36,7 @@ const now = computed<ReadonlyMap<string, string>>(() => {
 let said = new Map<string, string>();
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-/** What is there for the first time is on screen, and no news. */
+/** Announces only changes. The first status of an ensemble is not announced, because it is already on the screen. */
 function tell(): void {
   const changed = [...now.value].filter(([id, text]) => said.has(id) && said.get(id) !== text);
   said = new Map([...said, ...now.value]);
@@ -49,7 +51,7 @@ watch(
   },
   { immediate: true },
 );
-// Other words for the same are no news.
+// A change of language changes the texts but not the health, so it is not announced.
 watch(
   language,
   () => {

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** An ensemble's health in the tab of its connection: as brief as it can be said, in full for the pointer and the screen reader. */
+/**
+ * Shows a very short health status in a connection's tab. The full text is available as a tooltip and to screen
+ * readers.
+ */
 import { computed } from 'vue';
 import type { HealthView } from '../../stores/status-store.ts';
 import { useHealthText } from './use-health-text.ts';

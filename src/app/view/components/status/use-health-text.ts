@@ -1,4 +1,7 @@
-/** The words for an ensemble's health: brief for a tab, a line for the status line, everything for who asks. */
+/**
+ * Formats an ensemble's health in three lengths: brief for a tab, one line for the status bar, and in full for a
+ * tooltip.
+ */
 
 import type { ServerStatus } from '../../../contract/cluster.ts';
 import type { TextParams } from '../../i18n/use-text.ts';
@@ -7,17 +10,17 @@ import { useText } from '../../i18n/use-text.ts';
 import type { EnsembleHealth, HealthView, ServerState, Verdict } from '../../stores/status-store.ts';
 
 export interface HealthText {
-  /** As in `2 of 3 up`. */
+  /** Returns a very short status, such as `2 of 3 up`. */
   readonly brief: (view: HealthView) => string;
-  /** One sentence: the verdict, or with it what would be hidden behind "3 of 3 up". */
+  /** Returns the verdict in one sentence. It includes any problem that "3 of 3 up" alone would hide. */
   readonly line: (view: HealthView) => string;
-  /** The line, or where all is well, that it is. */
+  /** Like `formatLine`, but says "Healthy" if there is no problem. */
   readonly judgement: (view: HealthView) => string;
-  /** A sentence for each kind of server that is missing. */
+  /** Returns one sentence for each group of unavailable servers. */
   readonly notesOf: (health: EnsembleHealth) => string[];
-  /** With the names of those that are missing. */
+  /** Returns the full status, including the names of the unavailable servers. */
   readonly full: (view: HealthView) => string;
-  /** Explains why a server reported no state, for every view that lists servers. Null if no cause is known. */
+  /** Explains why a server reported no state, for every view that lists servers. Returns null if no cause is known. */
   readonly explainFailure: (state: ServerState, server: ServerStatus) => string | null;
 }
 
@@ -45,13 +48,13 @@ const BRIEF: Readonly<Record<Verdict, Brief | null>> = {
   apart: null,
   unknown: null,
 };
-/** Good news that a note may take back. */
+/** The verdicts that sound healthy. A note is added to them if there is still a problem. */
 const WHOLE: ReadonlySet<Verdict> = new Set(['all', 'brittle', 'single']);
 
-/** Advice about repeating a request, which does not apply to a status poll. */
+/** These hints advise retrying a request, which does not apply to a status poll. */
 const RETRY_HINTS: ReadonlySet<string> = new Set(['hint.retry', 'hint.lookThenRetry']);
 
-/** Reactive to a change of language, as `useText` is. */
+/** Returns formatters that react to a change of language, like those of `useText`. */
 export function useHealthText(): HealthText {
   const { t, count, any, cause } = useText();
   const { number, time } = useFormat();

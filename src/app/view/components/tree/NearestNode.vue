@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The way on from a path where no node is: the nearest one above it that is there. */
+/** A button that opens the nearest existing ancestor of a znode that does not exist. */
 import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { nearestAbove, useTreeStore } from '../../stores/tree.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The rows of the tree: what each shows and is called, what the pointer and the keys do, and which counts are asked for. */
+/**
+ * Renders the rows of the tree, handles mouse and keyboard input, and reports the visible rows so that their child
+ * counts are loaded.
+ */
 import { computed, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import type { ChosenRows } from '../../base/chosen-rows.ts';
@@ -20,7 +23,7 @@ const COMFORTABLE_ROW_PX = 26;
 const { tree, selected, watched, decorations } = defineProps<{
   tree: TreeSession;
   label: string;
-  /** The path of the node that is open. */
+  /** The path of the open znode. */
   selected: string | null;
   watched: ReadonlySet<string>;
   decorations: Required<TreeDecorations>;
@@ -40,7 +43,6 @@ interface List {
   readonly focus: () => void;
 }
 const list = useTemplateRef<List>('list');
-/** The rows on screen. */
 let shown = { first: 0, last: 0 };
 
 const rowCount = computed(() => {
@@ -57,7 +59,7 @@ function itemOf(row: number): RowView {
   return rowView(tree, row);
 }
 
-/** A row as it is read aloud: what its marks show as well. */
+/** Returns the screen-reader label of a row, including the meaning of its icons. */
 function spoken(view: RowView): string | undefined {
   if (view.note !== null) return undefined;
   const marks = [
@@ -100,7 +102,7 @@ function showWanted(): void {
   const row = key === null ? -1 : tree.rowOf(key);
   if (row !== -1) list.value?.reveal(row);
 }
-// A row that has just come is there for the list only after it was drawn.
+// Runs after rendering, because the list cannot scroll to a new row before that.
 watch(tree.wanted, showWanted, { flush: 'post' });
 
 const handleKey = treeKeys(tree, {
@@ -122,14 +124,14 @@ const clicks = useRowClicks(tree, {
   reveal: (row) => list.value?.reveal(row),
 });
 
-/** The row under the pointer, or under the cursor when the menu key was pressed. */
+/** Opens the menu for the row under the pointer, or for the cursor row if the Menu key was pressed. */
 function onContextMenu(event: MouseEvent): void {
   const row = (event.target as Element).closest('[data-key]')?.getAttribute('data-key') ?? tree.cursor.value;
   if (row !== null) tree.point(row);
   emit('menu', row === null ? null : pathOfKey(row));
 }
 
-/** Whoever comes back to the window looks at it: counts that have grown old meanwhile are asked for again. */
+/** Refreshes outdated child counts when the user returns to the window. */
 const onReturn = (): void => {
   if (document.visibilityState === 'visible' && list.value?.$el.isConnected === true) tellShown();
 };

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The left pane: filter, options, the tree, its context menu. */
+/** The left pane, which contains the znode tree with its filter, its options and its context menu. */
 import { ArrowDown01, ChevronsDownUp, Ellipsis, ListFilter, ListTree, PanelRightOpen, RefreshCw, X } from '@lucide/vue';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { readVisible } from '../../../../core/model/visible-text.ts';
@@ -56,7 +56,7 @@ watch(filter, (text) => {
   timer = setTimeout(() => void tree.setQuerySoon(typed.value), text === '' ? 0 : FILTER_AFTER_MS);
 });
 
-/** Whoever goes on into the tree means what stands in the field. */
+/** Applies the filter without the usual delay, so that the tree is up to date when the user leaves the field. */
 function filterNow(): void {
   clearTimeout(timer);
   tree.setQuery(typed.value);
@@ -64,7 +64,7 @@ function filterNow(): void {
 watch(selected, (path) => {
   if (path !== null) tree.follow(path);
 });
-/** Whoever reads the open node has its number of children with it. */
+/** Updates the tree's child count from the open znode's Stat, which has been read anyway. */
 watch(
   () => (selected.value === null ? undefined : nodes.doc(id.value, selected.value)?.base?.stat),
   (stat) => {
@@ -76,7 +76,7 @@ function open(path: string, keep: boolean): void {
   workbench.openNode(id.value, path, keep);
 }
 
-/** What the action of a note does. */
+/** Runs the action of a note row: Go to path if access was denied, and otherwise lists the children. */
 function onNote(path: string): void {
   const place = tree.model.locate(path);
   const note = place === null ? null : tree.model.listingOf(place)?.note;
@@ -91,7 +91,7 @@ const forChosen = computed(() =>
   chosen.value.names.size === 0 ? [] : manyCommands(id.value, [...chosen.value.names].sort(), connection.readOnly),
 );
 watch(selected, () => (chosen.value = NONE_CHOSEN));
-// What has no row any more is not chosen: nothing is done to nodes that nobody sees.
+// Deselect znodes that no longer have a row, so that no action affects znodes that the user cannot see.
 watch(
   tree.version,
   () =>
@@ -106,7 +106,7 @@ const target = (): string | null => {
   return key === null ? null : pathOfKey(key);
 };
 
-/** A menu on a row outside the selection acts on that row, so the other rows must stop looking selected. */
+/** A context menu on a row outside the selection acts only on that row, so the selection is cleared. */
 function onMenu(path: string | null): void {
   menuPath.value = path;
   if (path !== null && !chosen.value.names.has(path)) chosen.value = NONE_CHOSEN;

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One row: indent, twisty, name, marks, child count; or a note in the place of children. */
+/**
+ * One row of the tree, with its expand arrow, name, status icons and child count. A note row shows a message in place
+ * of a znode's children.
+ */
 import { ChevronRight, CircleAlert, Eye, Lock, RefreshCw, Zap } from '@lucide/vue';
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
@@ -106,7 +109,7 @@ const action = computed(() => {
   align-items: center;
   height: 100%;
   padding-inline: calc((var(--level) - 1) * 12px + 4px) var(--s-2);
-  /* A line below the twisty of each node above; the tree gives it a colour. */
+  /* Draws an indent guide below the expand arrow of each ancestor. The tree sets the colour. */
   background: repeating-linear-gradient(to right, var(--guide, transparent) 0 1px, transparent 1px 12px) no-repeat 12px
     0 / calc((var(--level) - 1) * 12px) 100%;
 }
@@ -147,7 +150,7 @@ span.name {
   color: var(--text-faint);
 }
 
-/* What it says tells more than how it is written. */
+/* The encoded name shrinks first, because the decoded name is more useful. */
 .encoded {
   flex: 0 8 auto;
   min-width: 56px;

@@ -1,4 +1,4 @@
-/** What one row of the tree shows. In: the tree and a row's number. Out: plain values for the template. */
+/** Computes the plain values that the template needs to render one row of the tree. */
 
 import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
 import { Mark, UNKNOWN_COUNT, type Note } from '../../base/tree/listing.ts';
@@ -9,29 +9,31 @@ export interface RowView {
   readonly row: number;
   readonly key: string;
   readonly path: string;
-  /** For ARIA, from 1. */
+  /** The 1-based depth, for `aria-level`. */
   readonly level: number;
   readonly position: number;
   readonly setSize: number;
   readonly note: Note | null;
   readonly name: string;
-  /** What a URL-encoded name says. */
+  /** The decoded name if the name is URL-encoded, otherwise null. */
   readonly decoded: string | null;
   readonly expanded: boolean;
   readonly loading: boolean;
-  /** Null when it is not known whether it has children. */
+  /** The number of children, or null if it is unknown. */
   readonly count: number | null;
   readonly ephemeral: boolean;
   readonly locked: boolean;
   readonly gone: boolean;
   readonly stale: boolean;
-  /** It may have children to show. */
+  /** Whether the znode may have children to show. */
   readonly expandable: boolean;
-  /** Of a root, or the note below it: nobody has listed it, so that it may never have been there. */
+  /**
+   * True for a root row or the note below it. A root does not come from a parent's listing, so it may never have
+   * existed.
+   */
   readonly ofRoot: boolean;
 }
 
-/** What a row shows now. */
 export function rowView(tree: TreeSession, row: number): RowView {
   const { model } = tree;
   const place = model.at(row);
@@ -72,7 +74,7 @@ export function rowView(tree: TreeSession, row: number): RowView {
     decoded: decodedName(name),
     expanded: own?.expanded ?? false,
     loading: tree.loading.has(path),
-    // One that has changed since is worse than none.
+    // An outdated count is misleading, so it is not shown.
     count: count === UNKNOWN_COUNT || own?.note?.kind === 'stale' ? null : count,
     locked: (marks & Mark.locked) !== 0 || own?.note?.kind === 'denied',
     stale: own?.note?.kind === 'stale',

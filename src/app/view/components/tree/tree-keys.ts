@@ -1,22 +1,23 @@
-/** What keys do in the tree (the ARIA tree pattern). In: a key press. Out: where the cursor goes, or what is done. */
+/** Keyboard navigation for the tree, following the ARIA tree view pattern. */
 
 import type { TreeSession } from '../../stores/tree.ts';
 import { NOTE_ROW, type Place } from '../../base/tree/flat-tree.ts';
 import { typeaheadRow, TYPEAHEAD_PAUSE_MS } from '../../base/tree/typeahead.ts';
 
 export interface TreeKeyActions {
-  /** Rows that fit on screen. */
+  /** Returns the number of rows that fit on screen. */
   readonly page: () => number;
-  /** Opens the row's node; `keep` not as a preview. */
+  /** Opens the row's znode, in a permanent tab if `keep` is true and otherwise in a preview tab. */
   readonly open: (row: number, keep: boolean) => void;
-  /** Does what a note offers. */
+  /** Runs the action of a note row. */
   readonly note: (row: number) => void;
 }
 
 /**
- * Letters typed one after the other. A word ends with a pause, with another key, and when the cursor was moved otherwise.
+ * Implements type-ahead search. The typed prefix is reset after a pause, on a navigation key, or when the cursor is
+ * moved by other means.
  *
- * @returns for a letter the row that it leads to, the present one when there is none; and what ends the word
+ * @returns `letter`, which gives the matching row or else the current row, and `end`, which resets the prefix.
  */
 function typing(tree: TreeSession): {
   readonly letter: (letter: string, current: number) => number;
@@ -46,7 +47,7 @@ function typing(tree: TreeSession): {
   return { letter, end };
 }
 
-/** Branches that one press of `*` opens. */
+/** The maximum number of branches that one press of `*` expands. */
 const SIBLINGS_MAX = 30;
 
 async function expandSiblings(tree: TreeSession, { listing }: Place): Promise<void> {
@@ -56,10 +57,10 @@ async function expandSiblings(tree: TreeSession, { listing }: Place): Promise<vo
   for (const sibling of closed.slice(0, SIBLINGS_MAX)) await tree.expand(sibling);
 }
 
-/** Keys that end a typed word; Shift and its like are a part of typing. */
+/** The keys that reset the type-ahead prefix. Modifiers such as Shift do not, because they are part of typing. */
 const WORD_ENDS = /^(?:Arrow|Page|Home|End|Enter|Escape|Tab)/;
 
-/** Handles keys for one tree. @returns whether the key was used */
+/** Creates the key handler for one tree. The handler returns true if it handled the key. */
 export function treeKeys(tree: TreeSession, { page, open, note }: TreeKeyActions): (event: KeyboardEvent) => boolean {
   const { model } = tree;
   const typed = typing(tree);

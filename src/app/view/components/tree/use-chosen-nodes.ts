@@ -1,4 +1,4 @@
-/** Nodes of the tree that are chosen together: by a click with Control or Shift, by Shift with the arrows, by Control and Space. */
+/** Multi-selection in the tree, by Ctrl+click, Shift+click, Shift+arrow keys and Ctrl+Space. */
 
 import type { Ref } from 'vue';
 import { NONE_CHOSEN, toggled, type ChosenRows } from '../../base/chosen-rows.ts';
@@ -24,7 +24,12 @@ export function useChosenNodes(tree: TreeSession, chosen: Ref<ChosenRows>) {
   }
 
   return {
-    /** Before the cursor moves. @param open the node that looks chosen while no other is @returns whether the click chose */
+    /**
+     * Handles a click. Call this before the cursor moves.
+     *
+     * @param open The path of the open znode, which appears selected while the selection is empty.
+     * @returns True if the click was a selection gesture.
+     */
     click(row: number, open: string | null, { shiftKey, ctrlKey, metaKey }: MouseEvent): boolean {
       const withOpen =
         chosen.value.names.size === 0 && open !== null && open !== rowView(tree, row).path && tree.rowOf(open) >= 0;
@@ -33,11 +38,11 @@ export function useChosenNodes(tree: TreeSession, chosen: Ref<ChosenRows>) {
       else chosen.value = NONE_CHOSEN;
       return shiftKey || ctrlKey || metaKey;
     },
-    /** @returns whether the key was used */
+    /** @returns True if the key was handled. */
     key({ key, shiftKey, ctrlKey }: KeyboardEvent): boolean {
       const row = cursorRow();
       if (key === 'Escape' && chosen.value.names.size > 0) chosen.value = NONE_CHOSEN;
-      // Many systems take Ctrl+Space to switch the input method.
+      // Shift+Space also works, because many systems use Ctrl+Space to switch the input method.
       else if (key === ' ' && (ctrlKey || shiftKey) && row >= 0) toggle(row, chosen.value);
       else if (shiftKey && row >= 0 && (key === 'ArrowDown' || key === 'ArrowUp')) {
         const to = Math.min(Math.max(0, row + (key === 'ArrowDown' ? 1 : -1)), tree.model.rowCount - 1);

@@ -1,25 +1,27 @@
-/** What clicks on rows do. Must hold: a double click is for the row of its first click, wherever that has moved since. */
+/**
+ * Handles clicks on tree rows. A double click applies to the row of its first click, even if that row has moved since.
+ */
 
 import { nextTick } from 'vue';
 import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
 import type { TreeSession } from '../../stores/tree.ts';
 import { rowView, type RowView } from './row-view.ts';
 
-/** Of a branch that is opened at the lower edge, so many rows are brought on screen. */
+/** The number of child rows to scroll into view when a branch at the bottom edge is expanded. */
 const ROWS_BROUGHT = 5;
 
 export interface RowClickActions {
   readonly open: (path: string, keep: boolean) => void;
-  /** @returns whether the click was one that chooses rows */
+  /** @returns True if the click was a selection gesture. */
   readonly choose: (row: number, event: MouseEvent) => boolean;
-  /** The last row on screen. */
+  /** Returns the index of the last visible row. */
   readonly last: () => number;
   readonly reveal: (row: number) => void;
 }
 
 export interface RowClicks {
   readonly click: (view: RowView, row: number, event: MouseEvent) => void;
-  /** Opens the node to stay, and its branch; an open branch it closes. */
+  /** Opens the znode in a permanent tab, and expands or collapses its branch. */
   readonly doubleClick: () => void;
   readonly toggle: (view: RowView) => Promise<void>;
 }
@@ -35,7 +37,7 @@ export function useRowClicks(tree: TreeSession, { open, choose, last, reveal }: 
     await tree.expand(place);
     await nextTick();
     const now = tree.rowOf(key);
-    // Not where somebody has gone on to another row, or has scrolled away.
+    // Do not scroll if the user has meanwhile moved to another row or scrolled away.
     if (now === -1 || tree.cursor.value !== key || Math.abs(now - last()) > 1) return;
     reveal(now + Math.min(ROWS_BROUGHT, model.listingOf(model.at(now))?.rows ?? 0));
   }

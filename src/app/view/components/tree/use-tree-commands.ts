@@ -1,4 +1,7 @@
-/** Registers the tree's handlers for the node commands, which keys, the palette and the menu bar run. */
+/**
+ * Registers the tree's handlers for the znode commands, which are run by shortcuts, the command palette and the menu
+ * bar.
+ */
 
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { canDo, isForStill, listNodeCommands, type NodeCommandId } from '../../base/commands.ts';
@@ -9,7 +12,7 @@ import type { MenuAction } from '../base/menu-item.ts';
 import { useCommand } from '../base/use-command.ts';
 import { useNodeCommands } from '../node/use-node-commands.ts';
 
-/** These commands only affect the display, so they follow the cursor whatever is selected. */
+/** These commands affect only the display, so they always apply to the cursor row and ignore the selection. */
 const DISPLAY_COMMANDS: ReadonlySet<NodeCommandId> = new Set(['refreshBranch', 'collapseAll']);
 
 interface TreeCommandSource {
@@ -23,15 +26,15 @@ interface TreeCommandSource {
  * While rows are selected, a command never acts on the cursor, which can be on an unselected row. A command for a
  * single znode is unavailable while several rows are selected.
  *
- * @returns the handler for keys that are pressed in the tree
+ * @returns The handler for keys that are pressed in the tree.
  */
 export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEvent) => void {
   const commands = useCommandsStore();
   const nodeCommands = useNodeCommands();
-  /** The keys of `copyPath` copy the path of the open znode (workbench/PathBar.vue). */
+  /** `copyPath` is excluded, because the path bar handles its shortcut and copies the path of the open znode. */
   const treeCommands = listNodeCommands().filter((id) => id !== 'copyPath');
 
-  /** @returns null if the command is unavailable */
+  /** @returns The function that runs the command, or null if the command is unavailable. */
   function findAction(id: NodeCommandId): (() => void) | null {
     const connection = source.connection();
     if (!abilitiesOf(connection).write && !isForStill(id, connection.source?.format)) return null;
@@ -51,7 +54,8 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
     );
 
   return (event) => {
-    // A table with checked rows takes over these commands, but a key in the tree always means the tree's rows.
+    // A table with checked rows overrides these commands, but a key pressed in the tree must always apply to the tree's
+    // rows.
     const pressed = commandFor(event, isMac, ['tree']);
     const id = treeCommands.find((each) => each === pressed);
     const action = id === undefined ? null : findAction(id);

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The layers of a value as a line of chips, the outermost first. Reading otherwise changes nothing; storing otherwise is an edit. */
+/**
+ * Shows a value's encoding layers as a row of chips, outermost first. "Read as" changes only the display, whereas
+ * "Store as" edits the value.
+ */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
@@ -23,7 +26,7 @@ const { layers, choosing, reader, readOnly } = defineProps<{
   path: string;
   layers: Layers;
   choosing: Choosing;
-  /** Of the content. */
+  /** The detected format of the decoded content. */
   kind: ValueKind;
   reader: ReaderName | null;
   storedBytes: number;

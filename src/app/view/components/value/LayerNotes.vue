@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What must be said about the layers of a value before it is edited, and why an edit does not fit into them. */
+/**
+ * Shows notices about a value's encoding layers: decoding errors, layers that do not re-encode to the same bytes, and
+ * edits that cannot be encoded.
+ */
 import { computed } from 'vue';
 import { LAYERS } from '../../../../core/values/layers.ts';
 import { inexactLayers } from '../../../../core/values/open-value.ts';
@@ -11,14 +14,14 @@ import NoteBar from '../node/NoteBar.vue';
 import { useFaultText } from './use-fault-text.ts';
 import type { Layers } from './use-layers.ts';
 
-/** Larger content is not packed just to see whether the same bytes come out. */
+/** Larger content is not re-encoded just to check whether it produces the same bytes. */
 const TRIED_BYTES_MAX = 512 * 1024;
 
 const { layers, editable } = defineProps<{ layers: Layers; unwritable: ValueError | null; editable: boolean }>();
 const { t } = useText();
 const faultText = useFaultText();
 
-/** They stay the same while the content is edited. */
+/** The layers do not change while the content is edited, so the notes are not recomputed on every keystroke. */
 const found = computed(() => layers.opened.value.layers);
 const notes = computed(() =>
   (editable ? found.value : []).flatMap((layer) => {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Says that secrets are hidden, and shows them when asked. */
+/** Tells the user that secrets are masked, with a button that shows or hides them. */
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import NoteBar from '../node/NoteBar.vue';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A list of alike objects in JSON as a table, to be sorted and filtered. */
+/** Shows a JSON list of similar objects as a table that can be sorted and filtered. */
 import { computed, ref } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { HIDDEN, isSecret, withoutSecrets } from '../../../../core/values/secrets.ts';
@@ -11,7 +11,7 @@ import DataTable from '../patterns/DataTable.vue';
 import FilterField from '../patterns/FilterField.vue';
 import type { Column } from '../patterns/table-rows.ts';
 
-/** The row's key, then its cells. */
+/** A row's key, followed by its cells. */
 type Row = readonly string[];
 
 const CELL_UNITS_MAX = 1000;

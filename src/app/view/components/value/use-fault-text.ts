@@ -1,11 +1,11 @@
-/** What went wrong with a layer, in the person's language. */
+/** Translates an error from encoding or decoding a value layer. */
 
 import { visible } from '../../../../core/model/visible-text.ts';
 import type { ValueError } from '../../../../core/values/value-error.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 
-/** @returns makes the sentence */
+/** @returns A function that formats an error as a sentence in the user's language. */
 export function useFaultText(): (error: ValueError) => string {
   const { t } = useText();
   const { bytes } = useFormat();

@@ -1,6 +1,6 @@
 /**
- * Between a node's stored bytes and their content. In: the node, and the layers that were chosen. Out: the content, and
- * edits of it as bytes to store. Must hold: the layers of an edit do not change by what is typed.
+ * Converts between a znode's stored bytes and the content inside their encoding layers. Typing never changes the layers
+ * in which an edit is made.
  */
 
 import { computed, onUnmounted, shallowRef, type ComputedRef } from 'vue';
@@ -19,24 +19,32 @@ import { dataOf, useNodeStore, type NodeData, type NodeDoc } from '../../stores/
 import type { Choosing } from './use-view-choice.ts';
 
 const NO_BYTES = new Uint8Array(0);
-/** More than this is packed in a pause of typing, not at each key. */
+/** Larger content is encoded after a pause in typing instead of on every keystroke. */
 const PACKED_AT_ONCE_BYTES = 64 * 1024;
 const PAUSE_MS = 600;
 
 export interface Layers {
   readonly opened: ComputedRef<OpenedValue>;
   readonly content: ComputedRef<NodeData>;
-  /** An edit of the content; null takes the layers with it. */
+  /** Edits the decoded content. Null sets the value to null and removes the layers. */
   readonly change: (content: NodeData) => void;
-  /** An edit of the stored bytes, whose layers are found anew. */
+  /** Replaces the stored bytes as an edit, and detects their layers again. */
   readonly replace: (data: NodeData) => void;
-  /** Looks at the same bytes through other layers, or through those that are recognised. @returns why not */
+  /**
+   * Decodes the same bytes through the given layers, or through the detected ones if `names` is undefined.
+   *
+   * @returns The error, or null on success.
+   */
   readonly readAs: (names: readonly LayerName[] | undefined) => ValueError | null;
-  /** An edit that puts the same content into other layers. @returns why not */
+  /**
+   * Re-encodes the same content with other layers, as an edit.
+   *
+   * @returns The error, or null on success.
+   */
   readonly storeAs: (names: readonly LayerName[]) => ValueError | null;
 }
 
-/** Content that waits for a pause, or for somebody to settle the edits. */
+/** Holds edited content until typing pauses or pending edits are flushed, and then passes it to `commit`. */
 function useWaiting(tell: (content: Uint8Array) => void) {
   const waiting = shallowRef<Uint8Array | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -51,7 +59,7 @@ function useWaiting(tell: (content: Uint8Array) => void) {
     waiting.value = content;
     clearTimeout(timer);
     timer = setTimeout(flush, PAUSE_MS);
-    // Only now, so that its turn comes after that of the editor.
+    // Register only now, so that this flush runs after the editor's own flush.
     unregister = onSettleEdits(flush);
   }
   onUnmounted(flush);
@@ -68,7 +76,10 @@ function useOpenedValue(
   choice: Choosing['choice'],
 ) {
   const preferred = computed(() => choice.value.layers);
-  /** The bytes that the layers were chosen for: there they hold whatever comes out. */
+  /**
+   * The bytes for which the user selected the layers. For these bytes, the selection applies whatever the decoding
+   * produces.
+   */
   const chosenFor = shallowRef<NodeData>(null);
 
   const found = computed(() => {
@@ -80,7 +91,7 @@ function useOpenedValue(
         : openPreferring(stored, preferred.value))
     );
   });
-  // Hex shows the bytes of the encoding, not their UTF-8.
+  // Hex mode shows the bytes in their text encoding, not converted to UTF-8.
   const opened = computed(() => {
     const names = namesOf(found.value);
     return choice.value.mode === 'hex' && names.some(isEncoding)
@@ -91,7 +102,7 @@ function useOpenedValue(
   return { opened, chosenFor };
 }
 
-/** @param doc as the store has it now */
+/** @param doc Returns the current document from the store. */
 export function useLayers(doc: () => NodeDoc, { choice, choose }: Choosing): Layers {
   const nodes = useNodeStore();
   const edit = (next: NodeData, how?: LayeredEdit): void => nodes.edit(doc().connectionId, doc().path, next, how);

@@ -1,4 +1,4 @@
-/** What stands in the place of the editor: the reading of a binary format, a table, or a text without its secrets. */
+/** Decides what replaces the editor: a binary format decoded to JSON, a table, or text with its secrets masked. */
 
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
 import { readValue, type Reading } from '../../../../core/values/readers.ts';
@@ -17,14 +17,16 @@ import type { Choosing } from './use-view-choice.ts';
 export interface ValueReading {
   readonly reading: Readonly<Ref<Reading | null>>;
   readonly secrets: Secrets;
-  /** Those that there are for this value. */
+  /** The layouts that are available for this value. */
   readonly looks: ComputedRef<readonly Look[]>;
   readonly look: Ref<Look>;
-  /** What is shown and cannot be edited; null where the editor is. */
+  /** The read-only text that replaces the editor, or null if the editor is shown. */
   readonly fixedText: ComputedRef<string | null>;
 }
 
-/** All of it follows the value as it was last detected, so that nothing takes the editor's place while somebody types. */
+/**
+ * The result depends on the value as it was last detected, so that the editor is never replaced while the user types.
+ */
 export function useReading(
   doc: () => NodeDoc,
   view: ValueView,

@@ -1,4 +1,4 @@
-/** Whether what is shown of a node has secrets that nobody has asked for. */
+/** Masks the secrets in a displayed value until the user reveals them. */
 
 import { computed, onDeactivated, ref, watch, type ComputedRef, type Ref } from 'vue';
 import { HIDDEN, isSecret, secretSpans, withoutSecrets } from '../../../../core/values/secrets.ts';
@@ -6,14 +6,17 @@ import { useAppStore } from '../../stores/app.ts';
 
 export interface Secrets {
   readonly revealed: Ref<boolean>;
-  /** There is something to hide, and hiding is on. */
+  /** True if the value contains secrets and the setting that hides them is on. */
   readonly present: ComputedRef<boolean>;
   readonly hidden: ComputedRef<boolean>;
-  /** A text as it may be shown now. */
+  /** Returns the text with its secrets masked, or unchanged if they are revealed. */
   readonly mask: (text: string) => string;
 }
 
-/** @param texts null for bytes @param isWholly whether all of the value is a secret */
+/**
+ * @param texts Returns the displayed texts, with null for a binary value.
+ * @param isWholeValueSecret Returns whether the entire value is a secret.
+ */
 export function useSecrets(
   path: () => string,
   texts: () => readonly (string | null)[],

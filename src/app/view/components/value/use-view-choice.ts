@@ -1,4 +1,7 @@
-/** The view that is chosen for an open node: it begins as that of its kind of path, and becomes that. */
+/**
+ * The view settings of an open znode. They start from the settings remembered for similar paths, and each change is
+ * remembered for those paths.
+ */
 
 import { shallowRef, type Ref } from 'vue';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -9,7 +12,7 @@ export interface Choosing {
   readonly choose: (part: ViewChoice) => void;
 }
 
-/** Opened files share their choices. */
+/** Opened files have no profile, so they all share the same remembered settings. */
 export function useViewChoice(connectionId: string, path: string): Choosing {
   const profileId = useConnectionsStore().byId.get(connectionId)?.profileId ?? '';
   const choice = shallowRef(rememberedView(profileId, path));

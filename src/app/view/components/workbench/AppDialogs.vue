@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The dialogs that belong to no page: shown when stores/dialogs.ts asks for them. */
+/** Renders the app-wide dialog that the dialogs store requests. */
 import { computed, defineAsyncComponent, ref } from 'vue';
 import { isView } from '../../base/tab-set.ts';
 import { getView } from '../../base/views.ts';
@@ -39,7 +39,7 @@ const busy = ref<boolean>(false);
 const current = computed(() => dialogs.current);
 const registered = computed(() => dialogs.current && findDialog(dialogs.current));
 
-/** The question of a dialog that only asks, and what its answer does. */
+/** The texts and the action of the requested dialog, if it is a simple confirmation. */
 const question = computed(() => {
   const request = current.value;
   if (request?.kind === 'closeTab') {

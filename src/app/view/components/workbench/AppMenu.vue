@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The menus of the app behind one button, where no system draws them. F10 opens them, and leads back to where one was. */
+/**
+ * The application menu behind a single button, for hosts without a native menu bar. F10 opens it, and closing it
+ * restores the previous focus.
+ */
 import { ChevronRight, Menu as Lines } from '@lucide/vue';
 import {
   DropdownMenuContent,
@@ -29,7 +32,7 @@ const menus = useMenusStore();
 const rowsOf = useMenuRows();
 const choice = useMenuChoice();
 const open = ref<boolean>(false);
-/** Had the focus when the keys were pressed. */
+/** The element that had the focus when the menu was opened with the keyboard. */
 let before: HTMLElement | null = null;
 
 const isAction = (item: MenuItem): item is MenuAction => item.kind === undefined || item.kind === 'action';

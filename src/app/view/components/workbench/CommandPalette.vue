@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Every command that can run now, found by typing, with its keys. */
+/** Lets the user search and run the currently available commands, and shows their shortcuts. */
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import { firstChosen, noteCommand, paletteOrder, recentCommands } from '../../base/palette-order.ts';
 import { nameOfCommand } from '../../i18n/command-name.ts';
@@ -14,7 +14,9 @@ const id = useId();
 const typed = ref<string>('');
 const listbox = useTemplateRef<HTMLElement>('listbox');
 const recent = recentCommands();
-/** What could run when the palette was opened: opening it takes the focus from where some commands work. */
+/**
+ * The commands that were available when the palette opened. Opening it moves the focus, on which some commands depend.
+ */
 const available = commands.available.filter((command) => command !== 'showPalette');
 
 const found = computed(() => {
@@ -27,7 +29,10 @@ const found = computed(() => {
     .filter(({ title }) => words.every((word) => title.toLowerCase().includes(word)));
   return paletteOrder(matching, recent, language.value);
 });
-/** -1: none, since Enter must not end anything that was not chosen. */
+/**
+ * The index of the highlighted command, or -1 for none, so that Enter never runs a destructive command that the user
+ * did not select.
+ */
 const chosen = ref<number>(-1);
 
 watch(

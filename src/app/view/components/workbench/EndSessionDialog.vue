@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Says what ends with a session, by name, before it is closed or replaced. */
+/** Asks for confirmation before a session is closed or replaced, and lists what would be lost. */
 import { computed, ref } from 'vue';
 import type { SessionEnding } from '../../../contract/connections.ts';
 import { visible } from '../../../../core/model/visible-text.ts';
@@ -13,7 +13,7 @@ import LossList from './LossList.vue';
 
 const { connectionId, renew, ephemerals } = defineProps<{
   connectionId: string;
-  /** A new session takes its place. */
+  /** Whether a new session replaces the current one. */
   renew: boolean;
   ephemerals: SessionEnding['ephemerals'];
 }>();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Go to a node by its path or some letters of its name, from anywhere. */
+/** Jumps to a znode by its path or by a fuzzy match on its name. */
 import { computed, nextTick, onMounted, useTemplateRef } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
@@ -18,7 +18,7 @@ const field = useTemplateRef<{ focus: () => void }>('field');
 const start = computed(() => workbench.activePath(connectionId) ?? '/');
 const recent = computed(() => workbench.desk(connectionId)?.recent.slice(0, 15) ?? []);
 
-/** Whoever goes somewhere goes on from there. */
+/** Where the user navigated, if anywhere. The focus then moves there instead of returning to its previous element. */
 let went: 'node' | 'search' | null = null;
 function onLeft(event: Event): void {
   if (went === null) return;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The overview: of an ensemble, or of a data directory. */
+/** Shows the overview of either an ensemble or a data directory, depending on the connection's source. */
 import { computed } from 'vue';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { homePages } from './extensions.ts';

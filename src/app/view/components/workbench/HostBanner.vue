@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Shown while this page has lost the app behind it: nothing on screen can be trusted to be current. */
+/** Warns that the UI has lost its connection to the backend, so that everything on screen may be outdated. */
 import { CloudOff } from '@lucide/vue';
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Says what is lost before the window of the desktop app closes. It lies over whatever else is open, which stays. */
+/**
+ * Lists what would be lost before the desktop app's window closes. It appears on top of any open dialog without closing
+ * it.
+ */
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useLeavingStore, type Losses } from '../../stores/leaving.ts';

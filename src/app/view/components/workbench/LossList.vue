@@ -1,14 +1,14 @@
 <script setup lang="ts">
-/** What is lost, by name: the first of many. */
+/** Lists the first few items that would be lost, followed by the number of remaining items. */
 import { useText } from '../../i18n/use-text.ts';
 
 const SHOWN_MAX = 6;
 
 const { title, names, all } = defineProps<{
   title: string;
-  /** As people see them. */
+  /** The names, already formatted for display. */
   names: readonly string[];
-  /** How many there are, with those that have no name here. */
+  /** The total number of items, including those that are not in `names`. */
   all: number;
 }>();
 const { count } = useText();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Tabs, and the node or view of the active one. Each stays as it is while its tab is open. */
+/** Shows the tab strip and the znode or view of the active tab. Inactive tabs keep their state. */
 import { computed, defineAsyncComponent } from 'vue';
 import { isView } from '../../base/tab-set.ts';
 import { viewOfTab } from '../../i18n/command-name.ts';
@@ -13,7 +13,7 @@ import { nodeWatchSlot } from '../node/extensions.ts';
 import NodeTabs from './NodeTabs.vue';
 import { getView, HOME_VIEW, viewsOf } from '../../base/views.ts';
 
-/** This many stay as they are when another tab is chosen. */
+/** The maximum number of tabs whose state KeepAlive retains. */
 const KEPT_MAX = 12;
 
 const { connectionId } = defineProps<{ connectionId: string }>();

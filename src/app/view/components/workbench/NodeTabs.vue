@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The open nodes and views of a connection as tabs; a preview is in italics, a dot says that edits are not saved. */
+/**
+ * The tab strip for a connection's open znodes and views. A preview tab is in italics, and a dot marks unsaved edits.
+ */
 import { X } from '@lucide/vue';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
@@ -28,7 +30,7 @@ const strip = useTemplateRef<HTMLElement>('strip');
 const tabs = computed(() => workbench.tabsOf(connectionId));
 const active = computed(() => workbench.activeTab(connectionId));
 
-/** What a tab shows: a path, or what a view is called. */
+/** Returns the full title of a tab: the znode's path or the view's name. */
 function called(path: string): string {
   if (!isView(path)) return visible(path);
   const { name, subject } = viewOfTab(path);
@@ -48,7 +50,7 @@ function close(path: string): void {
   else workbench.closeTab(connectionId, path);
 }
 
-/** Those with edits stay. */
+/** Closes all tabs except the one for `path` and any tabs with unsaved edits. */
 function closeOthers(path: string | null): void {
   unsaved.of(connectionId);
   workbench.closeOthers(connectionId, path);
@@ -136,7 +138,7 @@ useCommand(
         <span v-if="isView(tab.path)" class="name truncate">{{ title(tab) }}</span>
         <NodeName v-else class="name" :name="title(tab)" />
         <span v-if="tab.dirty" class="sr-only">{{ t('workbench.unsaved') }}</span>
-        <!-- For the pointer; keys have a command of their own. -->
+        <!-- This button is for the mouse only. Keyboard users have the Close tab command. -->
         <span
           class="close"
           aria-hidden="true"
@@ -194,7 +196,7 @@ useCommand(
   font-style: italic;
 }
 
-/* Chinese has no italics, and slanted characters look broken. */
+/* Chinese has no italics, and slanted characters look broken, so a preview tab is underlined instead. */
 .preview .name:lang(zh) {
   font-style: normal;
   text-decoration: underline dotted var(--text-faint);

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The bottom panel: the views that have their place there. */
+/** The bottom panel, with one tab for each panel view. */
 import { ChevronDown } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ViewName } from '../../i18n/command-name.ts';
@@ -20,7 +20,7 @@ const connections = useConnectionsStore();
 const views = computed(() => viewsOf(connections.byId.get(connectionId), 'panel'));
 const tabs = computed(() => views.value.map(({ name, title, icon }) => ({ value: name, label: t(title), icon })));
 const desk = computed(() => workbench.desk(connectionId));
-/** What was left open may have no place here any more. */
+/** Falls back to the first view if the one that was open last is no longer available. */
 const shown = computed(() => views.value.find(({ name }) => name === desk.value?.panel)?.name ?? views.value[0]?.name);
 
 function choose(panel: ViewName): void {
@@ -58,7 +58,7 @@ function hide(): void {
   background: var(--bg-sheet);
 }
 
-/* The words of the tabs and the button that hides the panel come first. */
+/* In a narrow panel, the tab icons are hidden to leave room for the labels and the hide button. */
 @container (width < 520px) {
   .panel-area > :deep(.tabs > .bar .tab svg) {
     display: none;

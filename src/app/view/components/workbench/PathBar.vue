@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Back, forward, up, the path of the open node, favourite, copy. */
+/** The navigation bar, with the path of the open znode and buttons for back, forward, parent, favourite and copy. */
 import { ArrowLeft, ArrowRight, ArrowUp, Copy, Star } from '@lucide/vue';
 import { computed } from 'vue';
 import { parentPath } from '../../../../core/model/zpath.ts';

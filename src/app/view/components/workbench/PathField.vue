@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
- * A field for a path, with completion (the ARIA combobox pattern): arrows choose, Tab completes and goes on,
- * Enter goes there, Escape gives up. Outside of forms, what does not begin with a slash is a name: known nodes are offered, then a search.
+ * A znode path field with autocompletion (the ARIA combobox pattern). The arrow keys highlight a suggestion, Tab
+ * completes it, Enter navigates and Escape cancels. Outside forms, text without a leading slash is treated as a name,
+ * and the field suggests known znodes and then a search.
  */
 import { Search, Star } from '@lucide/vue';
 import { computed, nextTick, ref, toRef, useId, useTemplateRef, watch } from 'vue';
@@ -19,7 +20,7 @@ import { nameSearches } from './extensions.ts';
 import { useCompletion } from './use-completion.ts';
 
 const BY_NAME_MAX = 10;
-/** The choice behind the paths. */
+/** The value of the last suggestion, which starts a search instead of opening a path. */
 const SEARCH = '';
 
 const {
@@ -30,14 +31,14 @@ const {
   keep = false,
 } = defineProps<{
   connectionId: string;
-  /** What stands there while nobody types. */
+  /** The path shown while the user is not typing. */
   path: string;
   label: string;
-  /** Offered while nothing has been typed. */
+  /** The paths to suggest before the user types. */
   recent?: readonly string[] | undefined;
-  /** The list stands below the field instead of over the page. */
+  /** Whether the suggestions take up space below the field instead of overlaying the page. */
   inline?: boolean | undefined;
-  /** What was typed counts as soon as it is a path, and stays: a field of a form. */
+  /** Whether the field acts as a form field: it emits the path while the user types, and keeps its text on blur. */
   keep?: boolean | undefined;
 }>();
 const emit = defineEmits<{ go: [path: string]; leave: []; search: [] }>();
@@ -50,7 +51,7 @@ const listbox = useTemplateRef<HTMLElement>('listbox');
 
 const typed = ref<string>(visible(path));
 const focused = ref<boolean>(false);
-/** Something was typed since the field got the focus. */
+/** Whether the user has typed since the field got the focus. */
 const edited = ref<boolean>(false);
 const chosen = ref<number>(-1);
 const active = computed(() => focused.value && edited.value);
@@ -60,7 +61,7 @@ const byName = computed(() => !keep && edited.value && /^\s*[^\s/]/.test(typed.v
 const choices = computed(() => {
   if (!byName.value) return edited.value ? offered.value : [...new Set([...favourites.value, ...recent])];
   const known = fuzzyPaths(usePathsStore().known(connectionId), readVisible(typed.value), BY_NAME_MAX);
-  // It may be a path that only lacks its first slash.
+  // Text that contains a slash may be a path without its leading slash, so suggest that path too.
   return [
     ...new Set([
       ...known,
@@ -97,7 +98,7 @@ function search(): void {
   );
 }
 
-/** The path that was typed. One with a blank at its end is meant where there is one. */
+/** Returns the typed path. A trailing space is kept only if a znode with exactly that path is suggested. */
 function typedPath(): string {
   const exact = readVisible(typed.value);
   return offered.value.includes(exact) ? exact : tidyPath(typed.value);

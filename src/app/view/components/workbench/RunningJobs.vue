@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** In a status bar: jobs that run, whatever page they were begun on. A click shows them. */
+/** A status bar item that shows the number of running jobs across the app. A click opens the jobs page. */
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useTransfersStore } from '../../stores/jobs.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Says what has ended or is degraded, above everything else of a connection, and offers the way back. */
+/** A banner at the top of a connection that reports a lost, expired or degraded session, with actions to recover. */
 import { FolderX, KeyRound, Settings2, TimerOff, TriangleAlert, Unplug } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, watch, type Component } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
@@ -19,7 +19,7 @@ import { serverManagers } from './extensions.ts';
 import { areBehind } from './left-behind.ts';
 import { useEndSession } from './use-end-session.ts';
 
-/** A connection that comes back sooner is not worth a line that moves everything down. */
+/** The banner shifts the whole layout, so it is not shown for a shorter disconnection. */
 const SHOW_LOST_AFTER_MS = 1_000;
 const LOST_SHOWN_MAX = 3;
 
@@ -34,7 +34,7 @@ const ensembles = useHealthStore();
 const cluster = useClusterStore();
 const { line } = useHealthText();
 const endSession = useEndSession();
-/** Servers of this app: it knows why they do not answer. */
+/** The local ensemble behind this connection, if any. The app then knows why its servers do not respond. */
 const managed = computed(() => serverManagers.items.flatMap((findServers) => findServers(connection) ?? []).at(0));
 const behind = computed(() => areBehind(connection, cluster.of(connection.connectionId).status?.servers ?? []));
 const busy = ref<boolean>(false);
@@ -55,7 +55,10 @@ watch(
 );
 onBeforeUnmount(() => clearTimeout(timer));
 
-/** On the way back there may be a moment without a connection. */
+/**
+ * Remembers the read-only state across `connecting`, because the client may disconnect briefly before writes work
+ * again.
+ */
 let onlyRead = false;
 watch(
   () => connection.state,
@@ -66,7 +69,10 @@ watch(
   { immediate: true },
 );
 
-/** It would have a new session by now, had nothing gone with the last one. */
+/**
+ * Lists the ephemeral znodes that were lost with the session. Without such a loss, the app would already have opened a
+ * new session.
+ */
 const lostText = computed(() => {
   const { count: all, first } = connection.lostEphemerals ?? { count: 0, first: [] };
   if (all === 0) return '';
@@ -140,7 +146,10 @@ const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: st
         : null;
   }
 });
-/** What lies behind a refused connection: the ensemble as a whole. Of servers that run here, the text says it already. */
+/**
+ * The health of the whole ensemble, which may explain why connections fail. For a local ensemble, the banner text
+ * already gives the reason.
+ */
 const ensemble = computed(() => {
   const view =
     connection.state === 'connecting' && !connection.needsPerson && managed.value === undefined
@@ -191,8 +200,7 @@ useCommand(
     <span v-if="!outdated && !chrootMissing" class="aside">{{
       t('workbench.since', { time: time(connection.sinceMs) })
     }}</span>
-    <!-- Said by itself to those who hear the window (HealthNews).
-    --><strong v-if="ensemble" aria-hidden="true">{{ ensemble }}{{ t('common.sentences') }}</strong
+    <!-- This text is hidden from screen readers, because the health announcer already reads it out. --><strong v-if="ensemble" aria-hidden="true">{{ ensemble }}{{ t('common.sentences') }}</strong
     >{{ banner.text }}
     <template #actions>
       <Button

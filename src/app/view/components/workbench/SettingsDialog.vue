@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The settings: what a person chooses for all connections. */
+/** Edits the app settings, which apply to all connections. */
 import { computed, reactive, ref } from 'vue';
 import type { Settings } from '../../../contract/app.ts';
 import { useText } from '../../i18n/use-text.ts';

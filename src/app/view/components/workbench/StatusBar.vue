@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Always in sight: the session, and where it is connected or since when it is not; whether the ensemble can take writes; what all that has cost. */
+/**
+ * The status bar of a connection. It shows the session, its server or the time of disconnection, whether the ensemble
+ * accepts writes, and the request and traffic totals.
+ */
 import { Lock, LockOpen, PanelBottom } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
@@ -27,7 +30,7 @@ const app = useAppStore();
 const commands = useCommandsStore();
 const ensembles = useHealthStore();
 
-/** Without the app behind this page, nothing is known of the session. */
+/** The session's state is unknown while the UI has no connection to the backend. */
 const health = computed(() => (app.link.kind === 'open' ? healthOf(connection) : 'unknown'));
 const word = computed(() => {
   if (health.value === 'unknown') return t('connection.state.unknown');
@@ -40,7 +43,7 @@ const since = computed(() => {
   if (health.value === 'waiting') return t('workbench.connectingSince', at);
   return `${word.value} ${t('workbench.since', at)}`;
 });
-// Nobody can tell how it is before we are let in: why not stands in the banner.
+// The ensemble's health is unknown while the connection waits for user input. The banner gives the reason.
 const ensemble = computed(() => (connection.needsPerson ? null : ensembles.of(connection.connectionId)));
 const warnings = computed(() => statusWarnings.items.flatMap((findWarning) => findWarning(connection) ?? []));
 const traffic = computed(() => {

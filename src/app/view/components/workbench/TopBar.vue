@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The top of the window: the start page, one tab for each open connection, settings. */
+/**
+ * The bar at the top of the window, with the start page button, one tab for each open connection, and the settings
+ * menu.
+ */
 import { FileText, History, House, Lock, Plus, Settings, Unplug, X } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
@@ -45,7 +48,7 @@ const settings = computed(() =>
 const placeOf = ({ source, servers }: ConnectionState): string =>
   source?.file.replaceAll('\\', '/') ?? servers[0] ?? '';
 
-/** Its server or its file, where another tab has the same name. */
+/** Returns the connection's server or file if another tab has the same name, and otherwise an empty string. */
 function toldApart(connection: ConnectionState): string {
   const twins = connections.list.filter(({ name }) => name === connection.name);
   const place = shortestEnd(placeOf(connection), twins.map(placeOf));
@@ -107,7 +110,7 @@ function onKey(event: KeyboardEvent): void {
         <TabHealth :view="ensembles.of(connection.connectionId)" />
         <Lock v-if="connection.readOnly" class="lock" :size="12" :aria-label="t('common.readOnly')" />
         <EnvironmentBadge v-if="!connection.source" :environment="connection.environment" />
-        <!-- For the pointer; keys have a command of their own. -->
+        <!-- This button is for the mouse only. Keyboard users have a command that closes the connection. -->
         <span
           class="close"
           aria-hidden="true"
@@ -117,7 +120,10 @@ function onKey(event: KeyboardEvent): void {
         /></span>
       </div>
     </div>
-    <!-- In words while there is room: the first tab may be the sample's, and this is the way to one's own servers. -->
+    <!--
+      The button has a text label while there is room. The only tab may be the sample ensemble, and a new user must
+      find how to add a connection.
+    -->
     <Button
       v-if="connections.list.length === 1 && workbench.shownId !== null"
       class="another"
@@ -224,7 +230,7 @@ function onKey(event: KeyboardEvent): void {
   color: var(--text);
 }
 
-/* The colour that a person gave to the connection. */
+/* Draws a line in the colour that the user selected for the connection. */
 .tab::after {
   position: absolute;
   inset: 0 0 auto;

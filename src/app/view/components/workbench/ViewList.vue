@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a connection has beside its nodes, in words above the tree; a click previews one, as it does a node. */
+/** Lists the views of a connection above the tree. A click opens a view in a preview tab, as it does for a znode. */
 import { computed, type Component } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { getView, HOME_VIEW, viewsOf } from '../../base/views.ts';
@@ -56,7 +56,7 @@ const rows = computed((): (Count & { tab: ViewTab; name: string; icon: Component
 </template>
 
 <style scoped>
-/* Two side by side: the room below is the tree's. */
+/* The views are laid out in columns to leave more height for the tree. */
 .views {
   display: grid;
   flex: none;
@@ -90,7 +90,7 @@ const rows = computed((): (Count & { tab: ViewTab; name: string; icon: Component
   color: var(--text-faint);
 }
 
-/* In a low window the tree needs the room: one row of icons. */
+/* In a short window, the views collapse to one row of icons to leave room for the tree. */
 @media (height < 640px) {
   .views {
     display: flex;

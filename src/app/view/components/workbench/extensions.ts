@@ -8,7 +8,7 @@ import { defineSlot } from '../../base/slot.ts';
 import type { ViewName, ViewTab } from '../../i18n/command-name.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
 
-/** Beside a name: a figure, what it means, and whether it is one of trouble. */
+/** The badge next to a view's name: a number, its description, and whether it indicates a problem. */
 export interface Count {
   readonly figure?: number;
   readonly note?: string;

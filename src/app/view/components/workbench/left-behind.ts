@@ -1,11 +1,12 @@
-/** Servers that are up and will not take a session back. */
+/** Detects servers that are running but refuse to resume a session. */
 
 import type { ServerStatus } from '../../../contract/cluster.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
 
 /**
- * Whether every server that has answered since the connection was lost is behind what its session has seen, as after a
- * restart without their data. Such a server hangs up without a word (ZooKeeperServer.processConnectRequest).
+ * Returns true if every server that has responded since the disconnection has a lower zxid than the session has seen,
+ * as after a restart without data. Such a server closes the connection without a reply
+ * (ZooKeeperServer.processConnectRequest).
  */
 export function areBehind(
   { state, sinceMs, lastZxid }: Pick<ConnectionState, 'state' | 'sinceMs' | 'lastZxid'>,

@@ -1,6 +1,6 @@
 /**
- * Shows what reached the desktop app from outside. Must hold: a link only fills in a dialog, and a file is only
- * read: a person decides on all else.
+ * Handles links, files and notifications that the operating system passes to the desktop app. A link only prefills a
+ * dialog and a file is only read, so any further action is the user's decision.
  */
 
 import { onBeforeUnmount, onMounted, watch } from 'vue';
@@ -44,10 +44,12 @@ export function useArrivals(): void {
     { immediate: true },
   );
 
-  /** Editors and lists that take a drop themselves have said so by now. */
+  /**
+   * Handles files dropped on the window. A component that accepts the drop itself has already called `preventDefault`.
+   */
   function onDrag(event: DragEvent): void {
     if (event.defaultPrevented || event.dataTransfer?.types.includes('Files') !== true) return;
-    // Otherwise a browser leaves the page for the file.
+    // Without this, the browser would navigate to the dropped file.
     event.preventDefault();
     if (event.type === 'drop') arrivals.addFiles(event.dataTransfer.files);
   }

@@ -1,4 +1,4 @@
-/** The list under a path that is being typed: children of the typed parent, or paths opened lately. */
+/** Suggests completions for a znode path from the children of the typed parent. */
 
 import { onBeforeUnmount, ref, shallowRef, watch, type Ref } from 'vue';
 import { completionQuery, completions } from '../../base/path-completion.ts';
@@ -10,17 +10,17 @@ const OFFERED_MAX = 200;
 const ASK_AFTER_MS = 60;
 
 export interface Completion {
-  /** The paths on offer. */
+  /** The suggested paths. */
   readonly offered: Ref<readonly string[]>;
-  /** One line in the place of paths, or null. */
+  /** A message to show instead of suggestions, or null. */
   readonly note: Ref<string | null>;
   readonly busy: Ref<boolean>;
 }
 
 /**
- * Follows what is typed while `active`.
+ * Updates the suggestions as the user types, while `active` is true.
  *
- * @param typed the text of the field
+ * @param inputText The text of the field.
  */
 export function useCompletion(connectionId: () => string, typed: Ref<string>, active: Ref<boolean>): Completion {
   const paths = usePathsStore();

@@ -1,4 +1,4 @@
-/** Ends the session of a connection, for good or for a new one: at once when nothing is lost with it, else after asking. */
+/** Closes or renews the session of a connection. It asks for confirmation only if something would be lost. */
 
 import { useText } from '../../i18n/use-text.ts';
 import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
@@ -10,9 +10,10 @@ import { useWatchesStore } from '../../stores/watches.ts';
 export interface EndSession {
   readonly close: (connectionId: string) => Promise<void>;
   /**
-   * A new session by the saved settings; drafts and tabs stay. Does nothing where a session stands that has them already.
+   * Opens a new session with the saved settings, and keeps the tabs and unsaved edits. It does nothing if a live
+   * session already uses those settings.
    *
-   * @param refused no server takes the present one back
+   * @param refused Whether the servers refuse to resume the current session.
    */
   readonly renew: (connectionId: string, refused?: boolean) => Promise<void>;
 }
@@ -27,7 +28,7 @@ export function useEndSession(): EndSession {
   return {
     async close(connectionId) {
       try {
-        // A file has no session, and nothing that could be lost with it.
+        // A file has no session, so closing it loses nothing.
         if (connections.byId.get(connectionId)?.source !== undefined) return await connections.close(connectionId);
         const { ephemerals } = await connections.ending(connectionId);
         const loses =

@@ -1,4 +1,7 @@
-/** The page is about to go: a browser asks by itself. In the desktop app the page stays, and its window asks (stores/leaving.ts). */
+/**
+ * Blocks the page from unloading while there are unsaved edits. A browser then shows its own prompt, and the desktop
+ * app shows its close confirmation dialog.
+ */
 
 import { onBeforeUnmount, onMounted } from 'vue';
 import { useUnsavedStore } from '../../stores/unsaved.ts';

@@ -1,11 +1,11 @@
-/** Commands as rows of a menu in the page: as their table has them, with their keys, whether they can be done, and what is chosen. */
+/** Converts commands to items for an in-page menu, with their shortcuts and their enabled and checked state. */
 
 import type { MenuEntry } from '../../../contract/window.ts';
 import { useCommandsStore, type CommandId } from '../../stores/commands.ts';
 import { useMenusStore } from '../../stores/menus.ts';
 import type { MenuItem } from '../base/menu-item.ts';
 
-/** @returns rows for groups of commands, with a line between groups */
+/** @returns A function that converts groups of commands to menu items, with a separator between groups. */
 export function useMenuRows(): (groups: readonly (readonly MenuEntry[])[]) => MenuItem[] {
   const commands = useCommandsStore();
   const menus = useMenusStore();

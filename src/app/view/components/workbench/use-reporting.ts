@@ -1,4 +1,7 @@
-/** The commands for whoever reports a problem of the desktop app. A browser has neither the file nor the facts. */
+/**
+ * Registers the commands that help with a bug report: showing the logs and copying the version details. They exist only
+ * in the desktop app.
+ */
 
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';

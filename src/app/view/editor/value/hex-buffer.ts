@@ -1,9 +1,9 @@
 /**
- * Bytes under edit in the hex view: overwrite, insert, delete, with undo. Pure: each edit gives a new state.
- * Must hold: undoing every edit gives the bytes it began with.
+ * The hex editor's byte buffer, with overwrite, insert, delete and undo. Each edit returns a new state. Undoing all
+ * edits restores the original bytes.
  */
 
-/** `removed` bytes at `at` gave way to `added`. */
+/** One edit: the `removed` bytes at offset `at` were replaced with `added`. */
 export interface HexEdit {
   readonly at: number;
   readonly removed: Uint8Array;
@@ -16,14 +16,14 @@ export interface HexState {
   readonly redo: readonly HexEdit[];
 }
 
-/** Edits that can be undone; older ones are forgotten, since each may hold much data. */
+/** Older edits are dropped from the undo stack, because each edit can hold a lot of data. */
 const UNDO_MAX = 1000;
 
 export function hexState(bytes: Uint8Array): HexState {
   return { bytes, undo: [], redo: [] };
 }
 
-/** Puts `added` in the place of `count` bytes at `at`. Out of range is cut to what is there. */
+/** Replaces `count` bytes at offset `at` with `added`. The range is clamped to the buffer. */
 export function splice(state: HexState, at: number, count: number, added: Uint8Array): HexState {
   const from = Math.min(Math.max(at, 0), state.bytes.length);
   const removed = state.bytes.slice(from, Math.min(from + Math.max(count, 0), state.bytes.length));
@@ -32,14 +32,14 @@ export function splice(state: HexState, at: number, count: number, added: Uint8A
   return { bytes: apply(state.bytes, edit), undo: [...state.undo.slice(-UNDO_MAX + 1), edit], redo: [] };
 }
 
-/** Sets half a byte: the high digit when `high`. At the end of the bytes a new one begins. */
+/** Sets the high or low nibble of a byte. At the end of the buffer, this appends a new byte. */
 export function setDigit(state: HexState, at: number, high: boolean, digit: number): HexState {
   const old = state.bytes[at] ?? 0;
   const byte = high ? (digit << 4) | (old & 0x0f) : (old & 0xf0) | digit;
   return splice(state, at, at < state.bytes.length ? 1 : 0, Uint8Array.of(byte));
 }
 
-/** Takes back the last edit; `at` is where it was, or null when there is none. */
+/** Undoes the last edit. `at` is the offset of that edit, or null if there is nothing to undo. */
 export function undo(state: HexState): { readonly state: HexState; readonly at: number | null } {
   const edit = state.undo.at(-1);
   if (edit === undefined) return { state, at: null };
@@ -50,7 +50,7 @@ export function undo(state: HexState): { readonly state: HexState; readonly at: 
   };
 }
 
-/** Does again what was last undone. */
+/** Reapplies the last undone edit. */
 export function redo(state: HexState): { readonly state: HexState; readonly at: number | null } {
   const edit = state.redo.at(-1);
   if (edit === undefined) return { state, at: null };

@@ -1,20 +1,20 @@
-/** Bytes as hex digits and as the characters beside them; and hex as people paste it. */
+/** Formats bytes as hex digits and ASCII characters, and parses pasted hex text. */
 
 export const ROW_BYTES = 16;
 
-/** `00`..`ff`, made once: rows are drawn often. */
+/** The strings `00` to `ff`, precomputed because rows are rendered often. */
 const PAIRS: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
-/** Two digits of one byte. */
+/** Formats a byte as two hex digits. */
 export const hexPair = (byte: number): string => PAIRS[byte] as string;
 
-/** The printable ASCII character, or a middle dot. */
+/** Returns the ASCII character for a byte, or a middle dot if the byte is not printable. */
 export const asciiOf = (byte: number): string => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '·');
 
-/** An offset as hex, eight digits. */
+/** Formats an offset as eight hex digits. */
 export const formatOffset = (offset: number): string => offset.toString(16).padStart(8, '0');
 
-/** Hex pairs with a space between, at most `bytesMax` of them. */
+/** Formats up to `maxBytes` bytes as space-separated hex pairs. */
 export function hexDump(bytes: Uint8Array, bytesMax = bytes.length): string {
   const out: string[] = [];
   for (const byte of bytes.subarray(0, bytesMax)) out.push(hexPair(byte));
@@ -22,9 +22,10 @@ export function hexDump(bytes: Uint8Array, bytesMax = bytes.length): string {
 }
 
 /**
- * Bytes from pasted hex: pairs with or without spaces, commas, colons, line breaks, `0x` or `\x` before each.
+ * Parses pasted hex text. Pairs can be separated by whitespace, commas, colons or semicolons, and can have a `0x` or
+ * `\x` prefix.
  *
- * @returns null when the text is not hex
+ * @returns Null if the text is not valid hex.
  */
 export function parseHex(text: string): Uint8Array | null {
   const digits = text
@@ -41,9 +42,10 @@ export function parseHex(text: string): Uint8Array | null {
 }
 
 /**
- * Bytes as lines of 16, each with its offset and characters; cut after `bytesMax`. For comparing, not for editing.
+ * Formats up to `maxBytes` bytes as a hex dump with 16 bytes per line, each line with its offset and ASCII text. The
+ * dump is meant for comparing, not for editing.
  *
- * @param from an offset where a line begins
+ * @param from The first offset, which must be at the start of a line.
  */
 export function hexLines(bytes: Uint8Array, bytesMax: number, from = 0): string {
   const out: string[] = [];

@@ -1,15 +1,18 @@
-/** The lists of alike objects in JSON, as tables. In: text. Out: cells as they are written, so that long numbers keep their digits. Pure. */
+/**
+ * Finds collections of similar objects in JSON text and presents them as tables. Cells keep their source text, so that
+ * long numbers lose no digits.
+ */
 
 import { fieldText, parseJson, type JsonNode } from '../../../../core/filter/json-path.ts';
 
 export interface JsonRow {
-  /** Its place in the list, or its name in the object. */
+  /** The row's array index, or its property name in the parent object. */
   readonly key: string;
   readonly cells: ReadonlyMap<string, string>;
 }
 
 export interface JsonTable {
-  /** As in `$.shards.replicas`. */
+  /** The JSON path of the collection, such as `$.shards.replicas`. */
   readonly path: string;
   readonly columns: readonly string[];
   readonly rows: readonly JsonRow[];
@@ -28,7 +31,12 @@ function membersOf({ type, children = [] }: JsonNode): (readonly [string, JsonNo
   );
 }
 
-/** Objects are alike when more than half of the table's cells are filled. @param names of each one's members @returns null where they are not */
+/**
+ * Returns the columns for a list of objects, or null if the objects are too different. More than half of the table's
+ * cells must be filled.
+ *
+ * @param names The property names of each object.
+ */
 function columnsOf(names: readonly (readonly string[])[]): string[] | null {
   const filled = names.flat();
   const columns = [...new Set(filled)];
@@ -56,7 +64,10 @@ function holdsTable(value: unknown, depth: number): boolean {
   return depth < DEPTH_MAX && members.some((member) => holdsTable(member, depth + 1));
 }
 
-/** Whether `jsonTables` finds one. Of a long text it asks the engine's parser, which is far quicker and takes a doubled key once. */
+/**
+ * Returns whether `findJsonTables` would find a table. Long texts are checked with `JSON.parse`, which is much faster
+ * but counts a duplicate key only once.
+ */
 export function hasJsonTable(text: string): boolean {
   if (text.length < LONG_UNITS || text.length > TABLE_UNITS_MAX) return jsonTables(text).length > 0;
   try {
@@ -66,7 +77,9 @@ export function hasJsonTable(text: string): boolean {
   }
 }
 
-/** Of arrays, and of objects whose members are alike; the longest first. */
+/**
+ * Returns a table for each array or object whose members are similar objects. The table with the most rows comes first.
+ */
 export function jsonTables(text: string): JsonTable[] {
   const tables: JsonTable[] = [];
   function visit(node: JsonNode, path: string, depth: number): void {

@@ -1,4 +1,7 @@
-/** A value within layers while it is looked at, edited and compared. Pure. */
+/**
+ * Pure functions for viewing, editing and comparing a value that is wrapped in layers, such as compression or a text
+ * encoding.
+ */
 
 import { plainText, utf8Bytes } from '../../../../core/values/charsets/unicode.ts';
 import { LAYERS, type LayerName } from '../../../../core/values/layers.ts';
@@ -6,16 +9,16 @@ import { closeValue, openValue, type OpenedValue } from '../../../../core/values
 import { ValueError, attempt } from '../../../../core/values/value-error.ts';
 import { chainOf, valueText } from '../../../../core/values/value-text.ts';
 
-/** An edit as it was made: its content, and the layers that it goes back through. */
+/** An edited value: its decoded content, and the layers that encode it again for saving. */
 export interface LayeredEdit extends OpenedValue {
-  /** The encoding lacks a character. The edit is kept as UTF-8 meanwhile, and must not be saved. */
+  /** Set if the text encoding cannot represent a character. The edit is then held as UTF-8 and must not be saved. */
   readonly unwritable: ValueError | null;
 }
 
 export const isEncoding = (name: LayerName): boolean => LAYERS[name].kind === 'encoding';
 export const namesOf = ({ layers }: OpenedValue): LayerName[] => layers.map(({ name }) => name);
 
-/** The bytes to store for other content, and how they came about. */
+/** Encodes new content with the layers of the original value. Returns the bytes to store and a record of the edit. */
 export function editedWithin(
   { layers }: OpenedValue,
   bytes: Uint8Array,
@@ -27,7 +30,10 @@ export function editedWithin(
   return { data: data as Uint8Array<ArrayBuffer>, edit: { layers, bytes, stopped: null, unwritable } };
 }
 
-/** By layers that were chosen for another value, unless they make nonsense of this one: then by those that are recognised. */
+/**
+ * Decodes a value with the layers that the user chose for another value. Falls back to the detected layers if the
+ * chosen ones fail or garble the text.
+ */
 export function openPreferring(stored: Uint8Array, layers: readonly LayerName[] | undefined): OpenedValue {
   const recognised = openValue(stored);
   if (layers === undefined) return recognised;
@@ -37,17 +43,21 @@ export function openPreferring(stored: Uint8Array, layers: readonly LayerName[] 
   return opened.stopped !== null || text === null || garblesUtf8 ? recognised : opened;
 }
 
-/** One side of a difference. */
+/** One side of a value comparison. */
 export interface Side {
-  /** What is inside its layers; of a binary format its reading, where all sides are text so. */
+  /** The decoded content. For a binary format, this is its text rendering if every side can be shown as text. */
   readonly data: Uint8Array | null;
-  /** As in `gzip › GBK`; empty without layers. */
+  /** The layers as a label, such as `gzip › GBK`. Empty if there are no layers. */
   readonly chain: string;
-  /** Null where `data` cannot be put back. */
+  /** The decoded value, or null if `data` cannot be encoded again. */
   readonly opened: OpenedValue | null;
 }
 
-/** Values as they are compared. @param layers those of an edit among them */
+/**
+ * Decodes values for comparison.
+ *
+ * @param layers The layers of the edited value, if one of the values is an edit.
+ */
 export function sidesOf<const Values extends readonly (Uint8Array | null)[]>(
   values: Values,
   layers?: readonly LayerName[],
@@ -61,7 +71,7 @@ export function sidesOf<const Values extends readonly (Uint8Array | null)[]>(
     if (one === null) return { data: null, chain: '', opened: null };
     if (readable && one.reader !== null)
       return { data: utf8Bytes(one.text ?? ''), chain: chainOf(one.labels), opened: null };
-    // Beside bytes, text is shown in the bytes of its own encoding.
+    // When another side is binary, text is shown as the bytes of its original encoding.
     const shown = one.opened.layers.filter(({ name }) => readable || !isEncoding(name));
     return {
       data: one.opened.layers[shown.length]?.outer ?? one.opened.bytes,

@@ -1,16 +1,14 @@
 /**
- * Bytes as text and back, without ever changing a byte that was not edited.
- *
- * In: a node's bytes. Out: the text an editor can hold, with what the editor would drop (the byte order mark) kept
- * beside it. Must hold: `fromText(form.text, form.bom)` gives the bytes that `readText` was given, to the byte.
+ * Converts znode data to editable text and back without changing any byte that was not edited. The byte order mark,
+ * which an editor would drop, is stored separately. Encoding a decoded text always gives exactly the original bytes.
  */
 
 export type LineEnding = 'none' | 'lf' | 'crlf' | 'cr' | 'mixed';
 
 export interface TextForm {
-  /** Without the byte order mark; line endings as they stand. */
+  /** The text without the byte order mark. Line endings are unchanged. */
   readonly text: string;
-  /** The bytes began with EF BB BF. */
+  /** Whether the bytes start with the UTF-8 byte order mark (EF BB BF). */
   readonly bom: boolean;
   readonly lineEnding: LineEnding;
 }
@@ -18,14 +16,17 @@ export interface TextForm {
 const MARK = '\ufeff';
 const LF = 10;
 const CR = 13;
-/** fatal: malformed input is refused, not replaced. ignoreBOM: the mark stays in the text, to be seen and kept. */
+/**
+ * `fatal` rejects malformed input instead of replacing it. `ignoreBOM` leaves the byte order mark in the text, so that
+ * it can be detected and preserved.
+ */
 const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const encoder = new TextEncoder();
 
 /**
- * Reads bytes as UTF-8.
+ * Decodes bytes as UTF-8.
  *
- * @returns null when they are not valid UTF-8: such bytes are never shown as text, since saving would spoil them
+ * @returns Null for invalid UTF-8. Such bytes are never shown as text, because saving would corrupt them.
  */
 export function readText(bytes: Uint8Array): TextForm | null {
   let whole: string;
@@ -39,12 +40,12 @@ export function readText(bytes: Uint8Array): TextForm | null {
   return { text, bom, lineEnding: lineEndingOf(text) };
 }
 
-/** The bytes of a text, with the byte order mark where the value had one. */
+/** Encodes text as UTF-8, with a byte order mark if `bom` is true. */
 export function fromText(text: string, bom: boolean): Uint8Array {
   return encoder.encode(bom ? MARK + text : text);
 }
 
-/** How the lines of a text end; `mixed` when not all end alike. */
+/** Returns the line ending that a text uses, or `mixed` if it uses more than one. */
 export function lineEndingOf(text: string): LineEnding {
   let seen: LineEnding = 'none';
   for (let at = 0; at < text.length; at++) {
@@ -59,18 +60,21 @@ export function lineEndingOf(text: string): LineEnding {
   return seen;
 }
 
-/** Whether an editor that keeps one kind of line ending for a whole text, \n or \r\n, can give the text back unchanged. */
+/**
+ * Returns whether text with this line ending can be edited without unintended changes. The editor uses either \n or
+ * \r\n for the whole text.
+ */
 export function editableAsText(ending: LineEnding): boolean {
   return ending !== 'mixed' && ending !== 'cr';
 }
 
-/** The same text with every line ending in `ending`. */
+/** Converts every line ending in a text to `ending`. */
 export function withLineEnding(text: string, ending: 'lf' | 'crlf'): string {
   const lf = text.replace(/\r\n?/g, '\n');
   return ending === 'lf' ? lf : lf.replace(/\n/g, '\r\n');
 }
 
-/** The length of the longest line, in UTF-16 units, and the number of lines. */
+/** Returns the length of the longest line, in UTF-16 code units, and the number of lines. */
 export function lineMeasures(text: string): { readonly longest: number; readonly lines: number } {
   let longest = 0;
   let lines = 1;

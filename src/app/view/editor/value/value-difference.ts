@@ -1,6 +1,6 @@
 /**
- * What a save changes, in the form that tells it best. In: the value before and after. Out: two texts to put side by
- * side, or, where those would say nothing or cost too much, the first place that differs. Pure.
+ * Describes what saving a value would change. The result is two texts to show side by side. If a text diff would be
+ * meaningless or too slow, the result is the first differing byte instead.
  */
 
 import { formatJson } from '../../../../core/values/json-text.ts';
@@ -10,7 +10,7 @@ import { detect, type Detected, type TextKind } from './value-kind.ts';
 import { editorGuards } from './view-mode.ts';
 import { formatXml } from './xml-layout.ts';
 
-/** What two texts side by side do not show. */
+/** Changes that a side-by-side diff does not show. */
 export interface UnseenChange {
   readonly lineEnding: { readonly from: LineEnding; readonly to: LineEnding } | null;
   readonly bom: 'added' | 'removed' | null;
@@ -22,26 +22,26 @@ export type ValueDifference =
       readonly before: string;
       readonly after: string;
       readonly language: TextKind;
-      /** Both are shown with one thing a line, though they are stored in long lines. */
+      /** Whether both texts were pretty-printed for display because they are stored with long lines. */
       readonly laidOut: boolean;
       readonly unseen: UnseenChange;
     }
-  /** One is null or empty, and the other is too. */
+  /** Both values are null or empty. */
   | { readonly kind: 'none' }
-  /** The same text, stored in another way. */
+  /** The text is the same, apart from its line endings or byte order mark. */
   | { readonly kind: 'form'; readonly unseen: UnseenChange }
   | {
       readonly kind: 'place';
-      /** The offset of the first byte that differs. */
+      /** The offset of the first differing byte. */
       readonly at: number;
-      /** The rows of bytes from there. */
+      /** A hex dump of the old value, starting at the row of that offset. */
       readonly before: string;
       readonly after: string;
     };
 
 type Data = Uint8Array | null;
 
-/** Longer lines do not fit into one side, and are laid out, where the value has a layout. */
+/** A longer line does not fit in one side of the diff, so JSON and XML with such lines are pretty-printed. */
 const READABLE_LINE_UNITS = 54;
 const SHOWN_BYTES = 3 * ROW_BYTES;
 
@@ -55,7 +55,7 @@ export function valueDifference(before: Data, after: Data): ValueDifference {
   return asTexts(old, next) ?? firstPlace(before ?? new Uint8Array(0), after ?? new Uint8Array(0));
 }
 
-/** Null where one of them is no text, or too large to be compared by lines. */
+/** Returns null if either value is binary, or is too large for a line diff. */
 function asTexts(old: Detected, next: Detected): ValueDifference | null {
   const from = textOf(old);
   const to = textOf(next);
@@ -83,7 +83,10 @@ function unseenChange(from: TextForm, to: TextForm): UnseenChange {
   };
 }
 
-/** Both laid out, where they are of one kind, have long lines, and still differ. */
+/**
+ * Pretty-prints both texts. Returns null unless they have the same format, contain long lines, and still differ
+ * afterwards.
+ */
 function inReadableLines(old: Detected, next: Detected): readonly [string, string] | null {
   const format =
     old.kind !== next.kind ? null : next.kind === 'json' ? formatJson : next.kind === 'xml' ? formatXml : null;

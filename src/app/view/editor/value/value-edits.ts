@@ -1,14 +1,20 @@
-/** One edit for many values: a replacement, a property, a field of JSON. Must hold: whatever it does not mean stays, to the byte. */
+/**
+ * Edits that can be applied to many values: replace text, set a property, or set a JSON field. An edit leaves every
+ * other byte of the value unchanged.
+ */
 
 import { fieldsAt, parseJson, parseJsonPath, type JsonNode, type JsonPath } from '../../../../core/filter/json-path.ts';
 import { compileExpression, type Span } from '../../../../core/filter/text-pattern.ts';
 
-/** A place of a text, and what is to stand there. */
+/** A range of a text, and the text that replaces it. */
 export interface Splice extends Span {
   readonly text: string;
 }
 
-/** The splices in their order, none overlapping; or why it does not apply. */
+/**
+ * Computes the changes for one value. Returns ordered, non-overlapping splices, or the reason why the edit does not
+ * apply.
+ */
 export type ValueEdit = (text: string) => readonly Splice[] | 'notJson' | 'notProperties' | 'notThere';
 
 export function spliced(text: string, splices: readonly Splice[]): string {
@@ -20,7 +26,7 @@ export function spliced(text: string, splices: readonly Splice[]): string {
 
 const orNotThere = (splices: readonly Splice[]): ReturnType<ValueEdit> => (splices.length === 0 ? 'notThere' : splices);
 
-/** @param sought not empty */
+/** Creates an edit that replaces every occurrence of `search`, which must not be empty. */
 export const replacing =
   (sought: string, by: string): ValueEdit =>
   (text) => {
@@ -30,7 +36,12 @@ export const replacing =
     return orNotThere(splices);
   };
 
-/** @param by `$1` to `$9` stand for groups, `$&` for the match, `$$` for `$` @returns null when it is no expression */
+/**
+ * Creates an edit that replaces every match of a regular expression.
+ *
+ * @param replacement `$1` to `$9` insert a group, `$&` inserts the match, and `$$` inserts `$`.
+ * @returns Null if the regular expression is invalid.
+ */
 export function replacingMatches(sought: string, by: string): ValueEdit | null {
   const expression = compileExpression(sought);
   const namesCarriageReturn = /\\r|\r/.test(sought);
@@ -53,7 +64,7 @@ export function replacingMatches(sought: string, by: string): ValueEdit | null {
       const splices: Splice[] = [];
       while (matcher.find()) {
         const end = offsetOf(matcher.end());
-        // As sed: `.*` takes a line once, and not again the nothing behind it.
+        // As in sed, skip an empty match directly after the previous match, so that `.*` replaces a line only once.
         if (end === splices.at(-1)?.end) continue;
         splices.push({ start: offsetOf(matcher.start()), end, text: by.replace(/\$([\d&$])/g, group) });
       }
@@ -74,17 +85,27 @@ function foldCrlf(text: string): { readonly folded: string; readonly offsetOf: (
   return { folded, offsetOf: (at) => offsets[at] ?? text.length };
 }
 
-/** A line as java.util.Properties reads it: a comment; or key, separator and value, which a backslash continues. */
+/**
+ * Matches a line as java.util.Properties reads it: either a comment, or a key, a separator and a value. A trailing
+ * backslash continues the value on the next line.
+ */
 const PROPERTY_LINE =
   /^[ \t\f]*(?:[#!].*|((?:[^\s=:\\]|\\.)+)([ \t\f]*[=:]?[ \t\f]*)((?:[^\\\r\n]+|\\\r\n|\\[^]?)*))/gm;
 
-/** `key: value # why` is YAML far more often than a property whose value has a `#`. */
+/**
+ * Returns the length of a trailing comment. A line like `key: value # text` is far more likely to be YAML than a
+ * property whose value contains `#`.
+ */
 const commentLength = (separator: string | undefined, value: string): number =>
   separator?.startsWith(': ') === true && value.includes(' #')
     ? value.length - value.slice(0, value.indexOf(' #')).trimEnd().length
     : 0;
 
-/** @param adds a value that lacks the key gets it as its last line */
+/**
+ * Creates an edit that sets a key in Java properties text.
+ *
+ * @param addIfMissing Whether to append the property as the last line if the key is absent.
+ */
 export const settingProperty =
   (key: string, value: string, adds: boolean): ValueEdit =>
   (text) => {
@@ -109,9 +130,12 @@ export const settingProperty =
   };
 
 /**
- * @param value a field that is a string stays one; elsewhere it is taken as JSON where it is that
- * @param adds an object that lacks the last field of the path gets it
- * @returns null when the path is none
+ * Creates an edit that sets a JSON field.
+ *
+ * @param value The new value. A string field stays a string. For other fields, the value is used as JSON if it is valid
+ *   JSON.
+ * @param addIfMissing Whether to add the last field of the path to an object that lacks it.
+ * @returns Null if the path is invalid.
  */
 export function settingField(pathText: string, value: string, adds: boolean): ValueEdit | null {
   const path = parseJsonPath(pathText);
@@ -149,7 +173,9 @@ function isJson(text: string): boolean {
   }
 }
 
-/** A new field is laid out like the last one of its object. */
+/**
+ * Returns the splices that add a missing field. The new field copies the whitespace of the last field in its object.
+ */
 function additions(text: string, root: JsonNode, path: JsonPath, value: string): Splice[] {
   const step = path.at(-1);
   if (typeof step?.key !== 'string' || step.deep) return [];

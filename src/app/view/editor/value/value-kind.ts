@@ -1,6 +1,6 @@
 /**
- * What a node's bytes are, told from the bytes alone. In: data or null. Out: a kind, and for binary data a hint.
- * Must hold: what is called text here is valid UTF-8; the kind decides only how a value is shown first, never what is saved.
+ * Detects the kind of a znode's data from its bytes, with a format hint for binary data. Only valid UTF-8 is classified
+ * as text. The kind affects only how a value is first displayed, never what is saved.
  */
 
 import { hasControls } from '../../../../core/values/charsets/unicode.ts';
@@ -10,7 +10,7 @@ import { readText, type TextForm } from './text-form.ts';
 export type TextKind = 'json' | 'xml' | 'yaml' | 'properties' | 'text';
 export type ValueKind = 'null' | 'empty' | TextKind | 'binary';
 
-/** What the first bytes of binary data say about it. */
+/** The binary formats that can be guessed from the first bytes of a value, or from its length. */
 export const BINARY_HINTS = [
   'gzip',
   'zlib',
@@ -28,11 +28,11 @@ export type BinaryHint = (typeof BINARY_HINTS)[number];
 export interface Detected {
   readonly kind: ValueKind;
   readonly hint: BinaryHint | null;
-  /** Set when the bytes are valid UTF-8, whatever the kind. */
+  /** The decoded text. It is set whenever the bytes are valid UTF-8, even if the kind is `binary`. */
   readonly form: TextForm | null;
 }
 
-/** Detection looks no further than this into a text, UTF-16 units; JSON is judged whole up to the second figure. */
+/** Detection examines only this many UTF-16 code units. JSON is validated in full, up to MAX_JSON_VALIDATION_LENGTH. */
 const LOOK_UNITS = 4096;
 const JSON_UNITS_MAX = 2_000_000;
 
@@ -44,13 +44,13 @@ export function detect(data: Uint8Array | null): Detected {
   return { kind: textKind(form.text), hint: null, form };
 }
 
-/** The kind of a text, guessed from how it looks. */
+/** Guesses the format of a text from its content. */
 export function textKind(text: string): TextKind {
   const head = text.slice(0, LOOK_UNITS).trimStart();
   if (/^[[{]/.test(head) && looksLikeJson(text)) return 'json';
   if (/^<(\?xml|!DOCTYPE|!--|[A-Za-z_][\w.:-]*[\s/>])/.test(head)) return 'xml';
   const lines = head.split(/\r\n?|\n/).filter((line) => line.trim() !== '');
-  // The look may have cut the last line short.
+  // The last line of the sample may be incomplete.
   if (text.length > LOOK_UNITS) lines.pop();
   if (isProperties(lines)) return 'properties';
   return isYaml(lines) ? 'yaml' : 'text';
@@ -61,7 +61,7 @@ function looksLikeJson(text: string): boolean {
   return jsonProblem(text) === null;
 }
 
-/** Every line is `key=value`, a comment, or goes on from a backslash. */
+/** Returns whether every line is a `key=value` pair, a comment, or a continuation after a backslash. */
 function isProperties(lines: readonly string[]): boolean {
   let pairs = 0;
   let goesOn = false;
@@ -74,7 +74,10 @@ function isProperties(lines: readonly string[]): boolean {
   return pairs > 0;
 }
 
-/** A document mark, or at least two lines that are `key: value`, list items or comments, and nothing else at the margin. */
+/**
+ * Returns whether the lines look like YAML: either they start with `---`, or there are at least two and every
+ * unindented line is a `key: value` pair, a list item or a comment.
+ */
 function isYaml(lines: readonly string[]): boolean {
   if (lines[0] !== undefined && /^---(\s|$)/.test(lines[0])) return true;
   if (lines.length < 2) return false;
@@ -98,7 +101,10 @@ const MAGICS: readonly (readonly [BinaryHint, readonly number[]])[] = [
   ['thrift', [0x80, 0x01, 0x00]],
 ];
 
-/** What the first bytes tell, or null. HBase puts FF, a length and its own name before `PBUF`. */
+/**
+ * Guesses a binary format from the first bytes, or returns null. HBase writes 0xFF, a length and its own name before
+ * the `PBUF` marker.
+ */
 export function binaryHint(bytes: Uint8Array): BinaryHint | null {
   for (const [hint, magic] of MAGICS) if (startsWith(bytes, magic, 0)) return hint;
   if (bytes[0] === 0x78 && bytes.length > 2 && ((0x78 << 8) | (bytes[1] as number)) % 31 === 0) return 'zlib';
@@ -113,7 +119,10 @@ function startsWith(bytes: Uint8Array, magic: readonly number[], at: number): bo
   return bytes.length >= at + magic.length && magic.every((byte, index) => bytes[at + index] === byte);
 }
 
-/** Four or eight bytes read as one big-endian number, as Curator's counters are kept; null for other lengths. */
+/**
+ * Decodes four or eight bytes as a big-endian integer, which is how Curator stores counters. Returns null for any other
+ * length.
+ */
 export function asNumber(bytes: Uint8Array): bigint | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (bytes.length === 4) return BigInt(view.getInt32(0));

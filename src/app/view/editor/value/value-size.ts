@@ -1,25 +1,32 @@
 /**
- * Sizes of values and of the requests that carry them, against a server's jute.maxbuffer. A server closes the
- * connection of a client that sends a larger frame, without a reply, so the limit is checked before.
+ * Computes how much data fits in a request under a server's jute.maxbuffer. The limit is checked before sending,
+ * because a server closes the connection without a reply when it receives a larger frame.
  */
 
 const encoder = new TextEncoder();
 
-/** RequestHeader: xid and type. */
+/** The size of a RequestHeader, which holds the xid and the type. */
 const HEADER_BYTES = 8;
 const INT_BYTES = 4;
 
-/** Bytes of a setData frame without its length: header, path, data, version. */
+/** Returns the size of a setData frame (header, path, data and version), excluding its length prefix. */
 export function setDataBytes(path: string, dataLength: number): number {
   return HEADER_BYTES + INT_BYTES + encoder.encode(path).length + INT_BYTES + dataLength + INT_BYTES;
 }
 
-/** The most data that one setData of this path may carry. @param path with the chroot, as it is sent */
+/**
+ * Returns the largest data size that a setData request for this path can carry.
+ *
+ * @param path The path as it is sent, including the chroot.
+ */
 export function dataBytesMax(path: string, juteMaxBuffer: number): number {
   return Math.max(0, juteMaxBuffer - setDataBytes(path, 0));
 }
 
-/** The most data that one create of this path may carry; a create also sends the ACL, flags and perhaps a TTL. */
+/**
+ * Returns the largest data size that a create request for this path can carry. The request also holds the ACL, the
+ * flags and possibly a TTL.
+ */
 export function createDataBytesMax(
   path: string,
   acl: readonly { readonly id: { readonly scheme: string; readonly id: string } }[],

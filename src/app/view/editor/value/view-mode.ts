@@ -1,31 +1,31 @@
 /**
- * Which view a value gets, and what an editor must switch off to stay quick with it.
- * In: what was detected, what the person chose. Out: a mode that can show the bytes faithfully, and why it was taken.
+ * Chooses a view mode that shows a value faithfully, based on the detected kind and the user's choice. Also decides
+ * which editor features must be disabled to keep a large value responsive.
  */
 
 import { editableAsText, lineMeasures } from './text-form.ts';
 import type { Detected } from './value-kind.ts';
 
-/** What the person can choose. */
+/** The view modes that the user can choose. */
 export const VIEW_MODES = ['auto', 'json', 'xml', 'yaml', 'properties', 'text', 'hex'] as const;
 export type ViewMode = (typeof VIEW_MODES)[number];
-/** What is shown. */
+/** A view mode after `auto` has been resolved. */
 export type ShownMode = Exclude<ViewMode, 'auto'>;
 
-/** Why the view is not what was asked for, or may not be edited as it is. */
+/** The reason why a value is shown as hex instead of text, or cannot be edited as text. */
 export type ModeNote = 'notUtf8' | 'controls' | 'huge' | 'mixedLineEndings' | 'oldMacLineEndings';
 
 export interface Shown {
   readonly mode: ShownMode;
   readonly note: ModeNote | null;
-  /** The text editor could not give the bytes back unchanged: shown, not edited. */
+  /** Whether the text is read-only, because the editor would change its line endings. */
   readonly textLocked: boolean;
 }
 
-/** Above this a value is opened as hex; text can still be asked for. */
+/** A larger value opens as hex by default. The user can still switch to text. */
 export const TEXT_BYTES_MAX = 4 * 1024 * 1024;
 
-/** The view for a value. Binary data is never shown as text, whatever was chosen. */
+/** Resolves the view mode for a value. Data that is not valid UTF-8 is always shown as hex, whatever the user chose. */
 export function shownMode(chosen: ViewMode, detected: Detected, bytesLength: number): Shown {
   const { kind, form } = detected;
   const hex = (note: ModeNote | null): Shown => ({ mode: 'hex', note, textLocked: false });
@@ -40,11 +40,11 @@ export function shownMode(chosen: ViewMode, detected: Detected, bytesLength: num
   return { mode, note: form.lineEnding === 'cr' ? 'oldMacLineEndings' : 'mixedLineEndings', textLocked: true };
 }
 
-/** What the editor switches off. */
+/** The editor features that are fast enough for a given text. */
 export interface EditorGuards {
-  /** Colours, folding and language checks. */
+  /** Syntax highlighting, folding and validation. */
   readonly language: boolean;
-  /** Wrapping of long lines: measuring one line of 800 kB holds the window up. */
+  /** Line wrapping. Measuring a single line of 800 kB would freeze the window. */
   readonly wrap: boolean;
 }
 
@@ -52,7 +52,7 @@ const LINE_UNITS_MAX = 20_000;
 const TEXT_UNITS_MAX = 2_000_000;
 const LINES_MAX = 100_000;
 
-/** What the editor can afford for a text of this shape. */
+/** Decides which editor features to enable, based on the size of a text and the length of its lines. */
 export function editorGuards(text: string): EditorGuards {
   if (text.length <= LINE_UNITS_MAX) return { language: true, wrap: true };
   const { longest, lines } = lineMeasures(text);
@@ -60,7 +60,7 @@ export function editorGuards(text: string): EditorGuards {
   return { language: !longLine && text.length <= TEXT_UNITS_MAX && lines <= LINES_MAX, wrap: !longLine };
 }
 
-/** Monaco's name of a mode's language. */
+/** Returns Monaco's language ID for a view mode. */
 export function languageOf(mode: ShownMode): string {
   switch (mode) {
     case 'json':

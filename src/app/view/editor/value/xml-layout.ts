@@ -1,12 +1,15 @@
 /**
- * XML laid out and packed. In: text. Out: text, or null where it is not well-formed. Must hold: only space between tags
- * comes or goes, and only where an element holds nothing but other elements: what an element says stays as it is.
+ * Pretty-prints and minifies XML. Both return null for text that is not well-formed. Only whitespace between tags
+ * changes, and only in elements that contain nothing but other elements, so text content is never altered.
  */
 
 import { indentOf } from '../../../../core/values/json-text.ts';
 import { xmlProblem } from './xml-text.ts';
 
-/** All parts of a well-formed text: comment, CDATA, instruction, document type, end tag, tag, text. */
+/**
+ * Matches one token of well-formed XML: a comment, CDATA section, processing instruction, doctype, end tag, start tag
+ * or text.
+ */
 const PART =
   /<!--[\s\S]*?-->|<!\[CDATA\[[\s\S]*?\]\]>|<\?[\s\S]*?\?>|<!DOCTYPE(?:[^[>]|\[[\s\S]*?\])*>|<\/[^>]*>|<(?:"[^"]*"|'[^']*'|[^'">])*>|[^<]+/g;
 const PRESERVES = /\sxml:space\s*=\s*["']preserve["']/;
@@ -14,23 +17,23 @@ const PRESERVES = /\sxml:space\s*=\s*["']preserve["']/;
 interface Part {
   readonly text: string;
   readonly kind: 'open' | 'close' | 'text' | 'other';
-  /** Of a start tag: its element is copied as it is, with all that is in it. */
+  /** For a start tag, whether the whole element is copied unchanged. */
   verbatim: boolean;
 }
 
-/** The same XML with each element that holds only elements over several lines. */
+/** Pretty-prints XML. Each element that contains only elements is split over several lines. */
 export const formatXml = (text: string, lineBreak = '\n'): string | null =>
   layOut(text, (depth) => lineBreak + indentOf(depth));
 
-/** The same XML without space between tags. */
+/** Removes the whitespace between tags. */
 export const minifyXml = (text: string): string | null => layOut(text, () => '');
 
-/** @param between what stands between two parts, at a depth */
+/** @param separator Returns the text to insert between two tokens at a given depth. */
 function layOut(text: string, between: (depth: number) => string): string | null {
   if (xmlProblem(text) !== null) return null;
   const out: string[] = [];
   let depth = 0;
-  /** How deep we are in what is copied as it is. */
+  /** The nesting depth inside an element that is being copied unchanged. */
   let copied = 0;
   for (const part of partsOf(text)) {
     const { kind } = part;

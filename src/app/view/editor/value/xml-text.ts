@@ -51,7 +51,7 @@ export function xmlProblem(text: string): XmlProblem | null {
 /** A DTD may declare any entity, so every reference with a valid name is accepted and left as it is. */
 const acceptEntityName = (reference: string): string | null => (/^&[^\d.;-]/.test(reference) ? reference : null);
 
-/** @param rest the text from the position of the error */
+/** @param rest The text from the position of the error onwards. */
 function classifyError(message: string, rest: string): XmlFault {
   if (!UNEXPECTED_CONTENT.test(message)) {
     return FAULTS_BY_MESSAGE.find(([pattern]) => pattern.test(message))?.[1] ?? 'declaration';

@@ -1,4 +1,7 @@
-/** How a connection reaches its servers: what was pasted, TLS and certificates, logins, SSH, addresses. */
+/**
+ * Messages for a connection's access settings: pasted settings, TLS certificates, logins, SSH, Kubernetes and address
+ * mappings.
+ */
 
 export const access = {
   taken: 'Taken from what you pasted: {what}.',

@@ -1,4 +1,4 @@
-/** Previewing and applying an ACL change to one znode, to a selection, or to a subtree. */
+/** Messages for previewing and applying an ACL change to one znode, a selection or a subtree. */
 
 export const aclEditor = {
   descendants: 'Apply to descendants',

@@ -1,4 +1,4 @@
-/** Names of commands, as the palette and menus show them. */
+/** The command labels that the palette and the menus show. */
 
 import type { OwnCommandId } from '../../base/app-commands.ts';
 

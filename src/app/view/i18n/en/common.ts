@@ -1,4 +1,4 @@
-/** Words used everywhere. */
+/** Messages that are shared across the UI. */
 
 export const common = {
   cancel: 'Cancel',
@@ -27,7 +27,7 @@ export const common = {
   appName: 'Zooscope',
   moreRows: 'Show more; {n} row is not shown | Show more; {n} rows are not shown',
   noRows: 'No rows',
-  /** How bad a finding is. */
+  /** The severity of a finding. */
   tone: { wrong: 'Wrong', risky: 'Risky', note: 'To know' },
   confidence: { inferred: 'Inferred', unknown: 'Unknown' },
   confidenceHint: {

@@ -1,4 +1,4 @@
-/** The connection dialog and the words for an open connection. */
+/** Messages for the connection dialog and the states of an open connection. */
 
 export const connection = {
   newTitle: 'New connection',

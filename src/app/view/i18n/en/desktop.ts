@@ -1,4 +1,7 @@
-/** What only the desktop app asks and tells: closing its window, and what reaches it from outside. */
+/**
+ * Messages that only the desktop app uses: closing the window, crash recovery, and links opened from the operating
+ * system.
+ */
 
 export const desktop = {
   leaveTitle: 'Close Zooscope?',

@@ -1,4 +1,6 @@
-/** What failures say: a title for each code a person may meet, what to try, and the names of layers. */
+/**
+ * Error messages: a title for each error code, hints on what to try next, and the names of the layers that can fail.
+ */
 
 import type { BuiltInFailureCode } from '../../../../core/model/failure-codes.ts';
 
@@ -211,7 +213,7 @@ export const hint = {
     'Add credentials that have the ADMIN permission there, or create the znodes one at a time and choose their ACLs.',
 };
 
-/** What a message says, where the app knows it in parts. */
+/** Detailed error messages for failures that carry a message key and parameters. */
 export const reason = {
   exportEncoding: {
     codePage:

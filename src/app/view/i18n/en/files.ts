@@ -1,4 +1,4 @@
-/** Opened export files: as an ensemble on screen, without what a file cannot do. */
+/** Messages for browsing an export file, which is shown like a read-only ensemble. */
 
 export const file = {
   notSaved: 'The file was not saved',

@@ -1,4 +1,7 @@
-/** Whether an ensemble can take writes, and what it still stands. `verdict` has a sentence for each of model/ensemble-health.ts. */
+/**
+ * Messages that say whether an ensemble can accept writes, and how many more server failures it can tolerate. `verdict`
+ * has one message for each health verdict.
+ */
 
 import { SERVER_STATES } from '../../../core/server-states.ts';
 
@@ -25,12 +28,12 @@ export const health = {
     none: 'None of {all} can be reached from here',
     unknown: 'Servers not asked yet',
   },
-  /** Where votes have weights, it matters which one fails. */
+  /** These verdicts apply when votes are weighted, so the outcome depends on which server fails. */
   weighed: {
     brittle: '{up} of {all} up: one failure can stop it',
     last: '{up} of {all} up: one more failure can stop it',
   },
-  /** For the tab. */
+  /** Short verdicts for the connection's tab. */
   brief: {
     count: '{up} of {all} up',
     stopped: 'no majority',

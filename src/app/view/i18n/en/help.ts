@@ -1,4 +1,4 @@
-/** The dialogs of the Help menu, and the editor's context menu. */
+/** Messages for the dialogs of the Help menu, and for the editor's context menu. */
 
 export const help = {
   manual: 'Manual',

@@ -1,4 +1,4 @@
-/** The History page and undo. */
+/** Messages for the History page and for undo. */
 
 export const history = {
   none: 'No changes have been recorded yet',
@@ -18,7 +18,7 @@ export const history = {
     undo: 'Undone',
   },
   states: { kept: 'not known whether it took place', done: '', undone: 'undone', partly: 'undone in part' },
-  /** For the list, where there is little room. */
+  /** Shorter state labels for the narrow list. */
   statesShort: { kept: 'uncertain', done: '', undone: 'undone', partly: 'undone in part' },
   nodes: '{n} node | {n} nodes',
   choose: 'Choose an operation to see what it took',

@@ -1,4 +1,4 @@
-/** Jobs on many nodes: export, import, copy, move, ACLs, comparison; the page of jobs. */
+/** Messages for the Jobs page and for subtree jobs: export, import, copy, move, set ACL and compare. */
 
 export const transfer = {
   page: 'Jobs and history',
@@ -171,7 +171,7 @@ export const transfer = {
     undo: 'Show in History',
     download: 'Download',
     downloadFailed: 'The export could not be downloaded',
-    /** Said of a job that was soon done. */
+    /** The notification for a job that finished quickly. */
     ended: {
       putBack: 'Put back {n} node | Put back {n} nodes',
       export: 'Exported {n} node | Exported {n} nodes',

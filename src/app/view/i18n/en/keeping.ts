@@ -1,4 +1,4 @@
-/** Where passwords are kept. */
+/** Messages for choosing and unlocking the password storage. */
 
 export const keeping = {
   kept: {

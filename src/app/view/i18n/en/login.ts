@@ -1,4 +1,4 @@
-/** Credentials for a session that runs. */
+/** Messages for adding credentials to an open session. */
 
 export const login = {
   offer: 'Add credentials…',

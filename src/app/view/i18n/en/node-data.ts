@@ -1,4 +1,4 @@
-/** The Data tab of the node view. */
+/** Messages for the Data tab of a znode. */
 
 export const data = {
   editor: 'Data of {path}',

@@ -1,4 +1,4 @@
-/** Watching a node: what people want of it, and what the protocol has for it. */
+/** Messages for the Watch tab of a znode, including the descriptions of the watch types. */
 
 export const watch = {
   kinds: {

@@ -1,4 +1,7 @@
-/** The node view and the dialogs that create and delete nodes. The Data and Watch tabs have their own files. */
+/**
+ * Messages for the znode view, and for the dialogs that create and delete znodes. The Data and Watch tabs have their
+ * own files.
+ */
 
 import { data } from './node-data.ts';
 import { watch } from './node-watch.ts';

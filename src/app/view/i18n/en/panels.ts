@@ -1,4 +1,4 @@
-/** The bottom panels: live feed, cluster, requests. */
+/** Messages for the bottom panels: Feed, Cluster and Requests. */
 
 export const panels = {
   feed: 'Feed',
@@ -43,7 +43,7 @@ export const panels = {
       notKept: 'not kept in History',
       transfer: 'job',
     },
-    /** By the person who looks on. */
+    /** Feed entries for the user's own writes. */
     wrote: {
       setData: 'You set data',
       create: 'You created',

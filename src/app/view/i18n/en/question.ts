@@ -1,4 +1,4 @@
-/** What is asked on the way to a server. */
+/** Messages for SSH prompts, such as passwords and host key confirmations. */
 
 export const question = {
   title: {

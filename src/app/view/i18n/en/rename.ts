@@ -1,4 +1,4 @@
-/** Another name for a node. */
+/** Messages for the dialog that renames a znode. */
 
 export const rename = {
   title: 'Rename {name}',

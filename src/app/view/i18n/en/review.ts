@@ -1,4 +1,4 @@
-/** What a save changes, shown before it is written where a mistake costs most. */
+/** Messages for the dialog that shows a diff for confirmation before a risky save. */
 
 export const review = {
   title: 'Save {name}?',

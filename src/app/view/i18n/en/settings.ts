@@ -1,4 +1,4 @@
-/** The settings dialog. */
+/** Messages for the settings dialog. */
 
 export const settings = {
   title: 'Settings',

@@ -1,4 +1,4 @@
-/** Import and export of saved connections. */
+/** Messages for importing and exporting saved connections. */
 
 export const sharing = {
   importTitle: 'Import connections',

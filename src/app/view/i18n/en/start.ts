@@ -1,4 +1,4 @@
-/** The start page. */
+/** Messages for the start page. */
 
 export const start = {
   tagline: 'A workbench for Apache ZooKeeper',

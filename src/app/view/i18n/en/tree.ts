@@ -1,4 +1,4 @@
-/** The tree of nodes. */
+/** Messages for the znode tree. */
 
 export const tree = {
   label: 'Nodes of {name}',
@@ -37,9 +37,9 @@ export const tree = {
     missing: 'Does not exist',
     stale: 'Changed since it was listed',
   },
-  /** Commands have a text here where several nodes are meant. */
+  /** Command labels that apply when several znodes are selected. */
   many: { copyPath: 'Copy paths' },
-  /** Commands have a text here where the menu of a node can say it shorter. */
+  /** Shorter command labels for a znode's context menu. */
   menu: {
     open: 'Open',
     openInNewTab: 'Open in a new tab',

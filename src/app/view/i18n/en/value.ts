@@ -1,4 +1,4 @@
-/** Layers of a value, binary formats, tables and secrets. */
+/** Messages for value layers (compression and encoding), binary formats, JSON tables and hidden secrets. */
 
 export const value = {
   layers: 'Layers',

@@ -1,4 +1,4 @@
-/** ZooKeeper's own words, each explained in one sentence where it stands (components/base/Term.vue). */
+/** One-sentence definitions of ZooKeeper terms, which the UI shows where a term appears. */
 
 export const word = {
   znode: 'A znode is a node of ZooKeeper’s tree: it has a path, a small value, and may have children.',

@@ -1,4 +1,4 @@
-/** The frame around an open connection. */
+/** Messages for the workbench, which is the page of an open connection. */
 
 export const workbench = {
   connections: 'Open connections',

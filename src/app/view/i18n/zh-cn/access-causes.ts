@@ -1,4 +1,4 @@
-/** The causes (causes.ts) of Kerberos, Kubernetes, and files of connections. */
+/** Chinese translations of the error messages about Kerberos, Kubernetes and imported connection files. */
 
 import type { Causes } from '../same.ts';
 import { storedFileCauses } from './stored-file-causes.ts';

@@ -1,4 +1,7 @@
-/** How a connection reaches its servers: what was pasted, TLS and certificates, logins, SSH, addresses. */
+/**
+ * Messages for a connection's access settings: pasted settings, TLS certificates, logins, SSH, Kubernetes and address
+ * mappings.
+ */
 
 import type { Same } from '../same.ts';
 import type { access as en } from '../en/access.ts';

@@ -1,9 +1,12 @@
-/** Technical causes, by what the app says in English. A test finds those whose English is not said any more. */
+/**
+ * Chinese translations of low-level error messages, keyed by the English text. A test detects entries whose English
+ * text is no longer in the source.
+ */
 
 import type { Causes } from '../same.ts';
 import { accessCauses } from './access-causes.ts';
 
-/** Sockets, names, and what becomes of a session. */
+/** Socket, DNS and session errors. */
 const connection: Causes = {
   'connection refused (nothing listens there)': '连接被拒绝（该端口没有程序在监听）',
   'this port speaks HTTP, not ZooKeeper': '该端口使用 HTTP，而不是 ZooKeeper 协议',
@@ -48,7 +51,7 @@ const connection: Causes = {
   'the client is closed': '客户端已关闭',
 };
 
-/** Answers of servers (model/error-code.ts). */
+/** Descriptions of the error codes that servers return. */
 const answers: Causes = {
   'no error': '没有错误',
   'the server reports a system error': '服务器报告系统错误',
@@ -88,7 +91,7 @@ const answers: Causes = {
   'the server answered with error {code}': '服务器返回错误 {code}',
 };
 
-/** The connection test (services/probe). */
+/** Errors from the connection test. */
 const probe: Causes = {
   'no answer for {host} in {ms} ms': '{ms} 毫秒内未得到 {host} 的解析结果',
   '{host} has no address': '{host} 没有地址',
@@ -102,7 +105,7 @@ const probe: Causes = {
   'the chroot {path} does not exist': 'chroot {path} 不存在',
 };
 
-/** TLS (platform/way/tls). */
+/** TLS errors. */
 const tls: Causes = {
   'this port takes TLS alone: turn TLS on for the connection, or use the port in the clear':
     '该端口只接受 TLS：请为连接启用 TLS，或使用明文端口',
@@ -154,7 +157,7 @@ const tls: Causes = {
   'the certificate of the server': '服务器证书',
 };
 
-/** SSH (platform/way/ssh), behind `SSH to HOST`. */
+/** SSH errors, which follow the prefix `SSH to HOST`. */
 const ssh: Causes = {
   'this app cannot open SSH tunnels': '此应用无法建立 SSH 隧道',
   'the login was cancelled; open the connection again to be asked again': '登录已取消；重新打开连接即可再次输入',
@@ -176,7 +179,7 @@ const ssh: Causes = {
   'the passphrase that was given is not that of the key {key}': '提供的口令与密钥 {key} 不符',
 };
 
-/** Rows of the live feed. */
+/** The details shown in rows of the live feed. */
 const feed: Causes = {
   '{ms} ms without a connection': '{ms} 毫秒没有连接',
   'a new session: the watches of the last one are gone': '新会话：上一个会话的监视已失效',
@@ -207,7 +210,7 @@ const feed: Causes = {
   interrupted: '已中断',
 };
 
-/** Between the window and the app (view/api). */
+/** Errors on the link between the UI and the host. */
 const link: Causes = {
   'there is no connection to Zooscope': '与 Zooscope 没有连接',
   'the connection to Zooscope was lost before its answer came': '收到响应前与 Zooscope 的连接中断',
@@ -215,7 +218,7 @@ const link: Causes = {
   'Zooscope was started anew: open the address that it printed': 'Zooscope 已重新启动：请打开它给出的地址',
 };
 
-/** Refused by the app itself. */
+/** Errors for requests that the app itself rejects. */
 const refused: Causes = {
   '{n} connections are open: close one of them': '已打开 {n} 个连接：请先关闭一个',
   '{n} files are open: close one of them': '已打开 {n} 个文件：请先关闭一个',

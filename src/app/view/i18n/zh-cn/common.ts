@@ -1,4 +1,4 @@
-/** Words used everywhere. */
+/** Messages that are shared across the UI. */
 
 import type { Same } from '../same.ts';
 import type { common as en } from '../en/common.ts';

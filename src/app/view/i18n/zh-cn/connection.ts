@@ -1,4 +1,4 @@
-/** The connection dialog and the words for an open connection. */
+/** Messages for the connection dialog and the states of an open connection. */
 
 import type { Same } from '../same.ts';
 import type { connection as en } from '../en/connection.ts';

@@ -1,4 +1,7 @@
-/** What only the desktop app asks and tells. */
+/**
+ * Messages that only the desktop app uses: closing the window, crash recovery, and links opened from the operating
+ * system.
+ */
 
 import type { Same } from '../same.ts';
 import type { desktop as en } from '../en/desktop.ts';

@@ -1,4 +1,6 @@
-/** What failures say: a title for each code a person may meet, what to try, and the names of layers. */
+/**
+ * Error messages: a title for each error code, hints on what to try next, and the names of the layers that can fail.
+ */
 
 import type { Same } from '../same.ts';
 import type { error as enError, hint as enHint, layer as enLayer, reason as enReason } from '../en/failures.ts';

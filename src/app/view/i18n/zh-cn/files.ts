@@ -1,4 +1,4 @@
-/** 已打开的导出文件。 */
+/** Messages for browsing an export file, which is shown like a read-only ensemble. */
 
 import type { file as en } from '../en/files.ts';
 import type { Same } from '../same.ts';

@@ -1,4 +1,7 @@
-/** Whether an ensemble can take writes, and what it still stands. */
+/**
+ * Messages that say whether an ensemble can accept writes, and how many more server failures it can tolerate. `verdict`
+ * has one message for each health verdict.
+ */
 
 import type { health as en } from '../en/health.ts';
 import type { Same } from '../same.ts';

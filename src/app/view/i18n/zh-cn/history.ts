@@ -1,4 +1,4 @@
-/** The History page and undo. */
+/** Messages for the History page and for undo. */
 
 import type { history as enHistory } from '../en/history.ts';
 import type { Same } from '../same.ts';

@@ -1,4 +1,4 @@
-/** 对大量节点的操作：导出、导入、复制、移动、ACL、比较；任务页面。 */
+/** Messages for the Jobs page and for subtree jobs: export, import, copy, move, set ACL and compare. */
 
 import type { Same } from '../same.ts';
 import type { transfer as enTransfer } from '../en/jobs.ts';

@@ -1,4 +1,4 @@
-/** Where passwords are kept. */
+/** Messages for choosing and unlocking the password storage. */
 
 import type { Same } from '../same.ts';
 import type { keeping as en } from '../en/keeping.ts';

@@ -1,4 +1,4 @@
-/** Credentials for a session that runs. */
+/** Messages for adding credentials to an open session. */
 
 import type { Same } from '../same.ts';
 import type { login as en } from '../en/login.ts';

@@ -1,4 +1,4 @@
-/** The Data tab of the node view. */
+/** Messages for the Data tab of a znode. */
 
 import type { Same } from '../same.ts';
 import type { data as en } from '../en/node-data.ts';

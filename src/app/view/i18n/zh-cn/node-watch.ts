@@ -1,4 +1,4 @@
-/** Watching a node: what people want of it, and what the protocol has for it. */
+/** Messages for the Watch tab of a znode, including the descriptions of the watch types. */
 
 import type { Same } from '../same.ts';
 import type { watch as en } from '../en/node-watch.ts';

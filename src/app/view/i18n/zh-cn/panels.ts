@@ -1,4 +1,4 @@
-/** The bottom panels: live feed, cluster, requests. */
+/** Messages for the bottom panels: Feed, Cluster and Requests. */
 
 import type { Same } from '../same.ts';
 import type { panels as en } from '../en/panels.ts';

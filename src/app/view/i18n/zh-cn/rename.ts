@@ -1,4 +1,4 @@
-/** Another name for a node. */
+/** Messages for the dialog that renames a znode. */
 
 import type { rename as en } from '../en/rename.ts';
 import type { Same } from '../same.ts';

@@ -1,4 +1,4 @@
-/** The settings dialog. */
+/** Messages for the settings dialog. */
 
 import type { Same } from '../same.ts';
 import type { settings as en } from '../en/settings.ts';

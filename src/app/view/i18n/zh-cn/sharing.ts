@@ -1,4 +1,4 @@
-/** Import and export of saved connections. */
+/** Messages for importing and exporting saved connections. */
 
 import type { Same } from '../same.ts';
 import type { sharing as en } from '../en/sharing.ts';

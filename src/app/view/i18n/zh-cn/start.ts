@@ -1,4 +1,4 @@
-/** The start page. */
+/** Messages for the start page. */
 
 import type { Same } from '../same.ts';
 import type { start as en } from '../en/start.ts';

@@ -1,4 +1,4 @@
-/** The notices about damaged stored files, by their English text. */
+/** Chinese translations of the notices about damaged stored files, keyed by the English text. */
 
 import type { Causes } from '../same.ts';
 

@@ -1,4 +1,4 @@
-/** The tree of nodes. */
+/** Messages for the znode tree. */
 
 import type { Same } from '../same.ts';
 import type { tree as en } from '../en/tree.ts';
@@ -40,9 +40,9 @@ export const tree: Same<typeof en> = {
     missing: '不存在',
     stale: '列出后有变动',
   },
-  /** Commands have a text here where several nodes are meant. */
+  /** Command labels that apply when several znodes are selected. */
   many: { copyPath: '复制路径' },
-  /** Commands have a text here where the menu of a node can say it shorter. */
+  /** Shorter command labels for a znode's context menu. */
   menu: {
     open: '打开',
     openInNewTab: '在新标签页中打开',

@@ -1,4 +1,4 @@
-/** Layers of a value, binary formats, tables and secrets. */
+/** Messages for value layers (compression and encoding), binary formats, JSON tables and hidden secrets. */
 
 import type { Same } from '../same.ts';
 import type { value as en } from '../en/value.ts';

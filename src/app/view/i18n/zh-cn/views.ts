@@ -1,4 +1,4 @@
-/** The views of a connection: what each is called, and the command that shows it. */
+/** The name of each view, and the label of the command that opens it. The English keys define which views exist. */
 
 import type { Same } from '../same.ts';
 import type { view as en } from '../en/views.ts';

@@ -1,4 +1,4 @@
-/** ZooKeeper's own words, each explained in one sentence where it stands (components/base/Term.vue). */
+/** One-sentence definitions of ZooKeeper terms, which the UI shows where a term appears. */
 
 import type { Same } from '../same.ts';
 import type { word as en } from '../en/words.ts';

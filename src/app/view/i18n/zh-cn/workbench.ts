@@ -1,4 +1,4 @@
-/** The frame around an open connection. */
+/** Messages for the workbench, which is the page of an open connection. */
 
 import type { Same } from '../same.ts';
 import type { workbench as en } from '../en/workbench.ts';

@@ -1,16 +1,16 @@
-/** Keeps rows on screen where they are while rows above them come and go. */
+/** Keeps the visible rows in place when rows are added or removed above them. */
 
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
 import { joinPath } from '../../../../core/model/zpath.ts';
 
-/** How many rows below the topmost one may serve to find the place again. */
+/** The number of rows, starting at the top of the viewport, that can serve as an anchor. */
 const ANCHORS_MAX = 60;
 
 /**
- * Makes a change, and says by how many rows what was on top of the screen has moved.
+ * Applies a change to the tree, and returns the number of rows by which the top of the viewport has moved.
  *
- * @param topRow the topmost row on screen
- * @returns 0 when it stayed, or when nothing that was on screen is left
+ * @param topRow The first visible row.
+ * @returns 0 if the row did not move, or if none of the anchor rows still exists.
  */
 export function rowsMoved(model: FlatTree, topRow: number, change: () => void): number {
   const anchors: { readonly path: string; readonly row: number }[] = [];

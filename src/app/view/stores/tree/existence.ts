@@ -1,9 +1,9 @@
-/** Whether there are nodes, asked of the server beside the tree. */
+/** Checks with the server whether znodes exist, independently of the tree's listings. */
 
 import { isWithin, pathLineage } from '../../../../core/model/zpath.ts';
 import { backend } from '../backend.ts';
 
-/** False for each path where no node is; without an answer there may be one. */
+/** Returns false for each path that definitely does not exist. If the request fails, every path is assumed to exist. */
 export async function mayExist(connectionId: string, paths: readonly string[]): Promise<readonly boolean[]> {
   if (paths.length === 0) return [];
   const stats = await backend()
@@ -13,9 +13,10 @@ export async function mayExist(connectionId: string, paths: readonly string[]): 
 }
 
 /**
- * The node that a person means: a path may be given as others write it, with the chroot in front.
+ * Resolves a path that the user entered, which may include the chroot prefix. The prefix is removed if the znode exists
+ * only without it.
  *
- * @param chroot of the connection, or the root of an export; empty for none
+ * @param chroot The connection's chroot or the export's root. It is empty if there is none.
  */
 export async function pathMeant(connectionId: string, chroot: string, path: string): Promise<string> {
   if (chroot.length < 2 || !isWithin(path, chroot)) return path;
@@ -24,7 +25,7 @@ export async function pathMeant(connectionId: string, chroot: string, path: stri
   return !asGiven && without ? inside : path;
 }
 
-/** The lowest node above a path; null where not even the root is there. */
+/** Returns the closest existing ancestor of a path, or null if even the root does not exist. */
 export async function nearestAbove(connectionId: string, path: string): Promise<string | null> {
   const above = pathLineage(path).slice(0, -1);
   const there = await mayExist(connectionId, above);

@@ -1,13 +1,13 @@
-/** The listings that are under way. Must hold: one at a time for each node. */
+/** Tracks the child listings that are in flight, so that at most one runs per znode. */
 
 import { reactive } from 'vue';
 
 export class ListingCalls {
-  /** For the rows, which show it. */
+  /** The paths that are being listed, so that their rows can show a loading state. */
   readonly paths = reactive(new Set<string>());
   readonly #running = new Map<string, { readonly done: Promise<void>; readonly abort: AbortController }>();
 
-  /** Begins one, or joins the one that is under way. */
+  /** Starts listing a path, or joins the listing that is already in flight. */
   run(path: string, list: (signal: AbortSignal) => Promise<void>): Promise<void> {
     const running = this.#running.get(path);
     if (running !== undefined) return running.done;
@@ -21,7 +21,7 @@ export class ListingCalls {
     return done;
   }
 
-  /** Resolves when the one that is under way has ended. */
+  /** Resolves when the in-flight listing of a path has finished. */
   async ended(path: string): Promise<void> {
     await this.#running.get(path)?.done;
   }

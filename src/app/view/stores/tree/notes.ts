@@ -1,4 +1,4 @@
-/** What stands under a node in the place of children, by what the server said. */
+/** Chooses the status row to show under a znode instead of its children, based on the server's reply. */
 
 import type { Result } from '../../../contract/contract.ts';
 import type { Failure } from '../../../contract/shapes.ts';

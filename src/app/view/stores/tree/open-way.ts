@@ -1,4 +1,4 @@
-/** Opens what leads to a path, from the top. In: the tree. Must hold: nothing is listed beside the way. */
+/** Expands the ancestors of a path, from the root down. No other znode is listed. */
 
 import { pathLineage } from '../../../../core/model/zpath.ts';
 import type { FlatTree, Place } from '../../base/tree/flat-tree.ts';
@@ -17,7 +17,7 @@ export async function openWay(tree: Tree, path: string): Promise<void> {
     const place = model.locate(ancestor);
     if (place === null) continue;
     if (!model.isExpanded(place)) await tree.expand(place);
-    // It may have come since its parent was listed.
+    // The child may have been created after its parent was listed.
     else if (model.locate(next) === null && model.listingOf(place)?.note == null) await tree.refresh(ancestor);
   }
 }

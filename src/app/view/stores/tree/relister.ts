@@ -1,10 +1,10 @@
 /**
- * Lists nodes again after a watch told that their children changed: one at a time, and never so often that it is all
- * that happens. A path asked for again while it waits is listed once.
+ * Lists znodes again after a watch reports that their children changed. Listings run one at a time, with pauses that
+ * keep them from dominating the app. A path that is queued several times is listed once.
  */
 
 const PAUSE_MS = 120;
-/** After a slow listing the pause is this many times as long. */
+/** The pause after a slow listing is this many times the listing's duration. */
 const PAUSE_FACTOR = 4;
 
 export class Relister {

@@ -1,12 +1,12 @@
 /**
- * Opens the nodes of a tree as they were left. Must hold: what is still to be opened counts as open, so that what is kept
- * of the tree is whole at any moment, however soon the page is loaded again.
+ * Restores the saved expansion state of a tree. Paths that are still waiting to be expanded count as expanded, so the
+ * saved state stays complete even if the page is reloaded in the meantime.
  */
 
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
 import { isWithin, pathLineage } from '../../../../core/model/zpath.ts';
 
-/** With one of these, what a node lists is not known. */
+/** The note kinds which mean that a znode's children are unknown. */
 const UNHEARD = ['failed', 'wide', 'denied'];
 
 export class Restoring {
@@ -15,23 +15,26 @@ export class Restoring {
   readonly #left = new Set<string>();
   #running = false;
 
-  /** @param open lists a node and shows what it lists; never fails */
+  /** @param open Lists and expands a znode. It must never reject. */
   constructor(model: FlatTree, open: (path: string) => Promise<void>) {
     this.#model = model;
     this.#open = open;
   }
 
-  /** What is still to be opened, parents before children. */
+  /** The paths that still have to be expanded, parents before children. */
   get left(): Iterable<string> {
     return this.#left;
   }
 
-  /** @param paths to be opened by `goOn`; parents before children */
+  /** Queues paths for `resume` to expand. Parents must come before their children. */
   begin(paths: readonly string[]): void {
     for (const path of paths) this.#left.add(path);
   }
 
-  /** Opens what can be opened by now, top down. What lies below a node that could not be listed waits for it. */
+  /**
+   * Expands every queued path that is now in the tree, from the top down. Paths below a znode that could not be listed
+   * stay queued.
+   */
   async goOn(): Promise<void> {
     if (this.#running) return;
     this.#running = true;
@@ -42,7 +45,7 @@ export class Restoring {
     this.#running = false;
   }
 
-  /** A person closed a node, and with it all below. */
+  /** Removes a subtree from the queue after the user has collapsed it. */
   closed(node: string): void {
     for (const path of this.#left) if (isWithin(path, node)) this.#left.delete(path);
   }
@@ -56,7 +59,10 @@ export class Restoring {
     return undefined;
   }
 
-  /** Whether a node that is not in the tree will not come into it by listing those above once more. */
+  /**
+   * Returns whether a path that is missing from the tree no longer exists, rather than being hidden below an ancestor
+   * that could not be listed.
+   */
   #isGone(path: string): boolean {
     const above = pathLineage(path)
       .reverse()

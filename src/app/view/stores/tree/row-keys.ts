@@ -1,4 +1,7 @@
-/** Rows by a name that stays with them: the path of a node, or for a note the path and a word that no path can hold. */
+/**
+ * Stable keys for tree rows. A znode's key is its path. A note's key is the path plus a suffix that no valid path can
+ * contain.
+ */
 
 import { NOTE_ROW, type FlatTree, type Place } from '../../base/tree/flat-tree.ts';
 
@@ -8,10 +11,10 @@ export function keyOf(model: FlatTree, place: Place): string {
   return place.index === NOTE_ROW ? place.listing.path + OF_NOTE : model.pathOf(place);
 }
 
-/** The path of the node that a key is of, or under which its note stands. */
+/** Returns the path of a row's znode. For a note row, this is the znode that the note belongs to. */
 export const pathOfKey = (key: string): string => (key.endsWith(OF_NOTE) ? key.slice(0, -OF_NOTE.length) : key);
 
-/** The row of a key, or -1. */
+/** Returns the index of the row with a key, or -1 if that row is not shown. */
 export function rowOf(model: FlatTree, key: string): number {
   const path = pathOfKey(key);
   const place = model.locate(path);

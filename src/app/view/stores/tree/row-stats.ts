@@ -1,7 +1,7 @@
 /**
- * Child counts and marks of the rows on screen. In: which rows are shown. Out: `tree.stats` calls, once scrolling has
- * settled; one call at a time, cancelled when its rows have left the screen. Nothing is asked twice within FRESH_MS, and
- * nothing at all while nobody touches the tree, but for once after a connection was made.
+ * Loads the child counts and flags of the visible tree rows with `tree.stats`, once scrolling has stopped. One call
+ * runs at a time, and it is cancelled when its rows leave the screen. A row is not reloaded within STAT_TTL_MS. While
+ * the tree is idle nothing is loaded, except for one recheck after connecting.
  */
 
 import type { Result } from '../../../contract/contract.ts';
@@ -12,11 +12,11 @@ import { backend } from '../backend.ts';
 
 const SETTLE_MS = 80;
 const PATHS_MAX = 60;
-/** A count older than this is asked for again when the tree is next touched: no watch stands for it. */
+/** No watch covers a child count, so a count older than this is reloaded when the user next interacts with the tree. */
 const FRESH_MS = 30_000;
 /**
- * After a connection is made, or made again, counts are asked for once more when this has passed: in an ensemble that
- * was started again, ephemeral nodes of sessions from before still stand, and go when those expire.
+ * Counts are reloaded once, this long after connecting or reconnecting. A restarted ensemble still has the ephemeral
+ * znodes of earlier sessions, which disappear when those sessions expire.
  */
 const SETTLED_AFTER_MS = 45_000;
 
@@ -25,9 +25,9 @@ type RowStat = Result<'tree.stats'>[number];
 export interface RowStatsOptions {
   readonly connectionId: string;
   readonly model: FlatTree;
-  /** Whether asking makes sense now. */
+  /** Returns whether requests can be sent now. */
   readonly isReady: () => boolean;
-  /** Runs a change of the model, so that it is shown. */
+  /** Applies a change to the model and updates the display. */
   readonly change: (apply: () => void) => void;
 }
 
@@ -44,7 +44,7 @@ export class RowStats {
     this.#options = options;
   }
 
-  /** Says which rows are on screen, both included; also after they changed in place. */
+  /** Sets the inclusive range of visible rows. Also call this when the content of those rows changes. */
   show(first: number, last: number): void {
     this.#first = first;
     this.#last = last;
@@ -52,18 +52,18 @@ export class RowStats {
     this.#timer = setTimeout(() => this.#settled(), SETTLE_MS);
   }
 
-  /** Says that somebody touched the tree. */
+  /** Reports a user interaction with the tree, which reloads the stale visible rows. */
   touch(): void {
     this.show(this.#first, this.#last);
   }
 
-  /** Says that a connection was made. */
+  /** Schedules the delayed recheck that follows a connect. */
   settle(): void {
     clearTimeout(this.#settling);
     this.#settling = setTimeout(() => this.touch(), SETTLED_AFTER_MS);
   }
 
-  /** Everything that is known of rows may have grown old unheard. */
+  /** Marks every row's counts and flags as stale, because changes may have been missed. */
   askAgain(): void {
     const { model, change } = this.#options;
     change(() => {
@@ -74,7 +74,11 @@ export class RowStats {
     this.settle();
   }
 
-  /** Takes what was read of a node elsewhere. @returns whether its children are as many as were listed, if they were */
+  /**
+   * Applies a stat that was read elsewhere in the UI.
+   *
+   * @returns False if the znode's listing has a different number of children than the stat.
+   */
   learn(path: string, stat: Pick<Stat, 'numChildren' | 'ephemeralOwner'>): boolean {
     const { model, change } = this.#options;
     const place = model.locate(path);
@@ -84,7 +88,7 @@ export class RowStats {
     const marks = (before.marks & Mark.locked) | (stat.ephemeralOwner === 0n ? 0 : Mark.ephemeral);
     const know = (): void => {
       model.know(place, marks, stat.numChildren, performance.now());
-      // A stat does not show whether the znode is readable, so it must not confirm a lock that is due for a check.
+      // A stat does not show whether the znode is readable, so a `locked` flag that was stale must stay stale.
       if ((before.marks & (Mark.locked | Mark.known)) === Mark.locked) model.unknow(place);
     };
     if (before.count === stat.numChildren && (before.marks & ~Mark.known) === marks) know();
@@ -105,7 +109,7 @@ export class RowStats {
     const shown = this.#unknownPaths();
     const running = this.#running;
     if (running !== null) {
-      // Answers that are still wanted are let in; the rest is asked for after them.
+      // Let the running call finish if any of its rows are still visible. The remaining rows are loaded afterwards.
       if (!shown.some((path) => running.paths.has(path))) running.abort.abort();
       return;
     }
@@ -133,11 +137,11 @@ export class RowStats {
       answered = true;
       this.#options.change(() => paths.forEach((path, i) => this.#take(path, stats[i])));
     } catch {
-      // Counts are a help, not an answer to anybody's question: without a connection they are left out.
+      // The counts are optional and the user did not request them, so a failure is not reported.
     } finally {
       this.#running = null;
     }
-    // The rest of a screen, or the rows that were scrolled to meanwhile.
+    // Continue with the remaining visible rows, or with rows that were scrolled into view in the meantime.
     if (!this.#stopped && (answered || abort.signal.aborted)) this.#settled();
   }
 

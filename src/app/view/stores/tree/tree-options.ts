@@ -1,23 +1,23 @@
-/** What the tree of a connection is given, and what it has kept. */
+/** The options of a connection's tree, and the state that the tree saves. */
 
 import type { NameOrder } from '../../base/tree/name-order.ts';
 
-/** What a person finds again in the tree. */
+/** The tree state that is restored the next time the user opens the connection. */
 interface KeptTree {
   readonly expanded: readonly string[];
-  /** Beside `/`. */
+  /** The extra roots, in addition to `/`. */
   readonly roots: readonly string[];
   readonly order: NameOrder;
 }
 
 export interface TreeSessionOptions {
   readonly connectionId: string;
-  /** More children than this are asked about before they are listed. */
+  /** Returns the child count above which the user must confirm before a znode is listed. */
   readonly wideAbove: () => number;
-  /** Whether to be told of changes. */
+  /** Returns whether live refresh is on, in which case listings set a watch. */
   readonly live: () => boolean;
   readonly isConnected: () => boolean;
   readonly order?: NameOrder;
-  /** Keeps what has changed; always whole. */
+  /** Saves the fields that have changed. Each field holds its complete new value. */
   readonly keep: (kept: Partial<KeptTree>) => void;
 }

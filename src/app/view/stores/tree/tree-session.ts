@@ -1,7 +1,6 @@
 /**
- * The tree of one connection: what is listed, expanded and selected, and the calls that keep it so.
- * In: what a person does, `tree.stale`, the connection's state. Out: rows (model) and a version that counts their changes.
- * Must hold: a node is listed by one call at a time; expansion, cursor and scroll position survive a listing.
+ * The tree of one connection: its listings, expansion state and cursor, and the calls that keep them up to date. Only
+ * one call lists a znode at a time, and a listing preserves the expansion state, cursor and scroll position.
  */
 
 import { shallowRef } from 'vue';
@@ -32,16 +31,15 @@ const EXPANDED_KEPT_MAX = 100;
 
 export class TreeSession {
   readonly model: FlatTree;
-  /** Counts the changes of the rows. */
+  /** A counter that increases whenever the rows change. */
   readonly version = shallowRef(0);
-  /** The key of the row that the keyboard is on. */
+  /** The key of the row that has the keyboard focus. */
   readonly cursor = shallowRef<string | null>(null);
-  /** Rows that came (or, below 0, went) above the topmost one on screen, to scroll by. */
+  /** The number of rows added (negative: removed) above the viewport. The view scrolls by this amount. */
   readonly shift = shallowRef({ rows: 0 });
-  /** Set while the tree wants the row of this key on screen. */
+  /** The key of a row that the view should scroll into view, or null. */
   readonly wanted = shallowRef<string | null>(null);
   readonly #calls = new ListingCalls();
-  /** Paths being listed. */
   readonly loading = this.#calls.paths;
   readonly #options: TreeSessionOptions;
   readonly #stats: RowStats;
@@ -49,11 +47,11 @@ export class TreeSession {
   readonly #restoring: Restoring;
   readonly #ordering = new NewestWork();
   readonly #filtering = new NewestWork();
-  /** Read, and not in the tree yet: what their watch tells has to wait for that. */
+  /** The paths whose children are still being sorted. Their watch events must wait for the sort to finish. */
   readonly #sorting = new Set<string>();
-  /** Listed without a watch, or whose watch has fired: to be listed again when they are expanded. */
+  /** The paths whose listing has no active watch. They are listed again when they are expanded. */
   readonly #stale = new Set<string>();
-  /** Wide nodes that a person said yes to. */
+  /** The znodes with very many children that the user has agreed to list. */
   readonly #agreed = new Set<string>();
   #extraRoots: readonly string[] = [];
   #topRow = 0;
@@ -70,14 +68,14 @@ export class TreeSession {
       change: (apply) => this.#change(apply),
     });
     this.#relister = new Relister(async (path) => {
-      // A listing under way may have been read before the change that asked for this one.
+      // A listing that is in flight may predate the change that triggered this one, so wait for it first.
       await this.#calls.ended(path);
       await this.list(path);
     });
     this.model.setRoots(['/']);
   }
 
-  /** Lists what was expanded before, top down; once. */
+  /** Restores the saved roots and expanded paths, from the top down. Later calls do nothing. */
   async start(expanded: readonly string[], roots: readonly string[]): Promise<void> {
     if (this.#started) return;
     this.#started = true;
@@ -93,7 +91,6 @@ export class TreeSession {
     this.#calls.stop();
   }
 
-  /** Said by the window: the topmost row, and the rows on screen. */
   showing(first: number, last: number): void {
     this.#topRow = first;
     this.#stats.show(first, last);
@@ -102,24 +99,21 @@ export class TreeSession {
   readonly keyOf = (place: Place): string => keyOf(this.model, place);
   readonly rowOf = (key: string): number => rowOf(this.model, key);
 
-  /** Puts the cursor on a row, and the row on screen. */
+  /** Moves the cursor to a row and scrolls the row into view. */
   select(key: string): void {
     this.point(key);
     this.wanted.value = key;
   }
 
-  /** Puts the cursor on a row that is on screen. */
   point(key: string): void {
     this.cursor.value = key;
     this.#stats.touch();
   }
 
-  /** Puts the cursor on the first row, if it is on none. */
   pointFirst(): void {
     if (this.cursor.value === null && this.model.rowCount > 0) this.cursor.value = this.keyOf(this.model.at(0));
   }
 
-  /** The row that is wanted on screen, once. */
   takeWanted(): string | null {
     const wanted = this.wanted.value;
     this.wanted.value = null;
@@ -132,7 +126,7 @@ export class TreeSession {
     if (listing !== undefined) {
       this.#change(() => this.model.expand(place));
       this.#relistStaleBelow(path);
-      // What is known is on screen at once; it is asked for again unless a watch still stands for it.
+      // The cached children are shown immediately. They are listed again only if no watch covers them.
       if (!this.#stale.has(path)) return this.#keep();
     }
     await this.#open(path);
@@ -161,13 +155,13 @@ export class TreeSession {
     this.#keep();
   }
 
-  /** Lists a node, whatever its width. */
+  /** Lists and expands a znode, however many children it has. */
   async listAnyway(path: string): Promise<void> {
     this.#agreed.add(path);
     await this.#open(path);
   }
 
-  /** Lists a node again, and forgets what is known of its children. */
+  /** Lists a znode again and marks its children's counts and flags as stale. */
   async refresh(path: string): Promise<void> {
     const place = this.model.locate(path);
     if (place === null) return;
@@ -180,7 +174,7 @@ export class TreeSession {
     else this.#stale.add(path);
   }
 
-  /** Lists everything that is expanded again, top down; the rest when it is opened. */
+  /** Lists all expanded znodes again, from the top down. Collapsed znodes are listed when they are expanded. */
   async refreshAll(): Promise<void> {
     for (const listing of this.model.listings()) {
       if (!listing.expanded) this.#stale.add(listing.path);
@@ -195,7 +189,7 @@ export class TreeSession {
     }
   }
 
-  /** The connection is back: what failed meanwhile is listed again. */
+  /** Retries the listings that failed while the connection was down. Call this after reconnecting. */
   recover(): void {
     this.#stats.askAgain();
     for (const { path, note, expanded } of this.model.listings()) {
@@ -203,7 +197,7 @@ export class TreeSession {
     }
   }
 
-  /** The rows stay as they are until all is sorted. */
+  /** Changes the sort order. The rows stay unchanged until all listings have been sorted. */
   setOrder(order: NameOrder): Promise<void> {
     this.#options.keep({ order });
     return this.#ordering.run(this.model.prepareOrder(order), (sorted) =>
@@ -211,7 +205,7 @@ export class TreeSession {
     );
   }
 
-  /** `setQuery` for somebody who goes on typing. */
+  /** Like `setQuery`, but filters in time slices, so that the user can keep typing. */
   setQuerySoon(query: string): Promise<void> {
     return this.#filtering.run(this.model.prepareQuery(query), (matches) => this.setQuery(query, matches));
   }
@@ -221,13 +215,13 @@ export class TreeSession {
     if (query === this.model.query) return;
     this.model.setQuery(query, prepared);
     this.version.value++;
-    // With all rows back, the one that was chosen among the few may be far away.
+    // When the filter is cleared, the selected row may end up far outside the viewport.
     if (query === '') this.wanted.value = this.cursor.value;
   }
 
   /**
-   * Shows a node in the tree, listing its ancestors where needed. Where one of them cannot be listed, or is wide, the
-   * node becomes a root of its own. Where there is no such node, the way to it is shown as far as it goes.
+   * Reveals a znode, listing its ancestors as needed. If an ancestor cannot be listed or has too many children, the
+   * znode becomes an extra root. If the znode does not exist, its closest ancestor is selected.
    */
   async reveal(path: string): Promise<void> {
     await this.showCreated(path);
@@ -236,14 +230,13 @@ export class TreeSession {
     this.select(pathLineage(path).findLast((ancestor) => this.model.locate(ancestor) !== null) ?? '/');
   }
 
-  /** Opens the tree down to a node that was just created; where it cannot be listed, the tree stays as it is. */
+  /** Expands the tree down to a newly created znode, and selects the znode if it can be listed. */
   async showCreated(path: string): Promise<void> {
     if (this.model.query !== '') this.setQuery('');
     await openWay(this, path);
     this.follow(path);
   }
 
-  /** Puts the cursor on an open node if it is in the tree; asks for nothing. */
   follow(path: string): void {
     if (this.model.locate(path) !== null) this.select(path);
   }
@@ -256,7 +249,7 @@ export class TreeSession {
     return this.#extraRoots.includes(path);
   }
 
-  /** Something changed, as a watch told. */
+  /** Handles a watch event that reports a change to a znode. */
   stale({ path, what }: Pick<EventPayload<'tree.stale'>, 'path' | 'what'>): void {
     if (what === 'data') return;
     if (this.#sorting.has(path)) return void this.#calls.ended(path).then(() => this.stale({ path, what }));
@@ -280,12 +273,12 @@ export class TreeSession {
     }
   }
 
-  /** A node was read elsewhere: its number of children need not be asked for. */
+  /** Applies a stat that was read elsewhere in the UI, which saves a request for the child count. */
   learn(path: string, stat: Pick<Stat, 'numChildren' | 'ephemeralOwner'>): void {
     if (!this.#stats.learn(path, stat)) this.#stale.add(path);
   }
 
-  /** A node was created, changed or deleted here: its parent is listed again, if it is on screen. */
+  /** Relists the parent, if it is visible, after this app has created, changed or deleted a znode. */
   nodeChanged(path: string): void {
     const parent = parentPath(path);
     if (parent === null) return;
@@ -294,7 +287,7 @@ export class TreeSession {
     if (place !== null) this.#change(() => this.model.unknow(place));
   }
 
-  /** Lists a node: one call, however many children; what is on screen stays until the answer is there. */
+  /** Lists a znode's children in a single call. The current rows stay visible until the reply arrives. */
   list(path: string): Promise<void> {
     return this.#calls.run(path, (signal) => this.#listNow(path, signal));
   }
@@ -330,7 +323,7 @@ export class TreeSession {
       this.model.setChildren(place, names, note);
       place.listing.marks[place.index] = (place.listing.marks[place.index] ?? 0) & ~Mark.gone;
       place.listing.counts[place.index] = answer.count;
-      // Deleted and made again: what they list is another matter.
+      // A child that was deleted and recreated may have different children, so list it again.
       for (const child of this.model.listingOf(place)?.open.values() ?? [])
         if (child.expanded && child.note?.kind === 'gone') this.#relister.request(child.path);
     });
@@ -343,7 +336,7 @@ export class TreeSession {
       const place = this.model.locate(path);
       if (place === null) return;
       const listing = this.model.listingOf(place);
-      // Names that were read before stay readable through a bad connection.
+      // Keep the previously listed names visible when the connection fails.
       if (note.kind === 'failed' && listing !== undefined && listing.names.length > 0)
         this.model.setNote(listing, note);
       else this.model.setChildren(place, [], note);
@@ -358,7 +351,7 @@ export class TreeSession {
       this.model.know(place, Mark.gone, UNKNOWN_COUNT, performance.now());
       if (this.model.listingOf(place) !== undefined) this.model.setChildren(place, [], { kind: 'gone' });
     });
-    // The parent's own watch tells as well, unless it was listed without one.
+    // The parent's own watch also reports the deletion, unless the parent was listed without a watch.
     const parent = parentPath(path);
     if (parent !== null && this.#stale.has(parent)) this.stale({ path: parent, what: 'children' });
   }
@@ -388,7 +381,7 @@ export class TreeSession {
     this.#options.keep({ expanded: [...expanded].slice(0, EXPANDED_KEPT_MAX), roots: this.#extraRoots });
   }
 
-  /** Makes a change of the model; whatever comes or goes above, the rows on screen stay where they are. */
+  /** Applies a change to the model, keeping the visible rows in place when rows above them are added or removed. */
   #change(apply: () => void): void {
     const rows = rowsMoved(this.model, this.#topRow, apply);
     this.version.value++;

@@ -1,12 +1,12 @@
-/** Zstandard's streams of bits: written from the front, closed by a 1, and read from the end. */
+/** Implements Zstandard's bit streams, which are written forwards, terminated by a 1 bit, and read backwards. */
 
 import type { ByteOutput } from '../../byte-streams.ts';
 import { wellFormed } from '../../value-error.ts';
 
-/** The place of the highest bit that is set. */
+/** Returns the zero-based index of the highest set bit. */
 export const highBit = (value: number): number => 31 - Math.clz32(value);
 
-/** Up to 24 bits from the bit `at` on; zeros outside the bytes. */
+/** Reads up to 24 bits, starting at bit offset `at`. Bits outside the array are zero. */
 export function bitsAt(bytes: Uint8Array, at: number, count: number): number {
   if (at < 0) return at + count <= 0 ? 0 : bitsAt(bytes, 0, at + count) << -at;
   const first = at >> 3;
@@ -18,10 +18,10 @@ export function bitsAt(bytes: Uint8Array, at: number, count: number): number {
   return (word >>> (at & 7)) & ((1 << count) - 1);
 }
 
-/** Reads from the end. */
+/** Reads a bit stream from its end to its start. */
 export class BitInput {
   readonly #bytes: Uint8Array;
-  /** Below zero when more was read than there is. */
+  /** The number of unread bits. It is negative after reading past the start. */
   left: number;
 
   constructor(bytes: Uint8Array) {
@@ -59,12 +59,12 @@ export class BitOutput {
     }
   }
 
-  /** Fills the last byte with zeros. */
+  /** Pads the last byte with zeros. */
   flush(): void {
     this.write(0, (8 - this.#count) % 8);
   }
 
-  /** Ends a stream that is read from its end. */
+  /** Writes the end marker that a backward reader needs, and flushes. */
   close(): void {
     this.write(1, 1);
     this.flush();

@@ -1,4 +1,7 @@
-/** A compressed block (RFC 8878, 3.1.1.3): literals, and sequences of three numbers that say how to lay them out. */
+/**
+ * Reads and writes a compressed Zstandard block (RFC 8878, 3.1.1.3). A block has literals and sequences. Each sequence
+ * has a literal length, an offset and a match length.
+ */
 
 import { concatBytes } from '../../../base/bytes.ts';
 import { ByteInput, ByteOutput } from '../../byte-streams.ts';
@@ -17,7 +20,7 @@ import {
 } from './fse.ts';
 import { readLiterals, writeLiterals, type HuffmanTable } from './literals.ts';
 
-/** One of the three numbers: a symbol stands for a base, to which so many extra bits are added. */
+/** The code table for one field of a sequence. Each symbol has a base value, to which its extra bits are added. */
 interface Code {
   readonly bases: readonly number[];
   readonly extraBits: readonly number[];
@@ -25,11 +28,11 @@ interface Code {
   readonly logMax: number;
 }
 
-/** What a block takes over from those before it. */
+/** The state that a block inherits from the earlier blocks of its frame. */
 export interface FrameState {
   huffman: HuffmanTable | null;
   readonly tables: Map<Code, FseTable>;
-  /** The last three, the latest first. */
+  /** The three most recent match distances, newest first. */
   distances: readonly [number, number, number];
 }
 
@@ -60,13 +63,13 @@ const MATCH_LENGTH = codeOf(
 const OFFSET = codeOf(1, [...times(32, 0).keys()], [...times(6, 1), 2, 2, 2, ...times(15, 1), ...times(5, -1)], 8);
 
 const MODE = { predefined: 0, run: 1, described: 2, asBefore: 3 } as const;
-/** Offsets up to this name one of the last distances. */
+/** Offset values up to this one refer to one of the recent distances. */
 const REPEATS = 3;
 const LONG_COUNT = 0x7f00;
-/** Below this, describing tables costs more than it saves. */
+/** With fewer sequences, describing custom tables costs more than it saves. */
 const DESCRIBED_SEQUENCES_MIN = 200;
 
-/** Before the first block. */
+/** Returns the state before the first block of a frame. */
 export const newFrameState = (): FrameState => ({ huffman: null, tables: new Map(), distances: [1, 4, 8] });
 
 function readTable(input: ByteInput, code: Code, mode: number, { tables }: FrameState): FseTable {
@@ -90,7 +93,7 @@ function distanceOf(offset: number, literalLength: number, frame: FrameState): n
   return distance;
 }
 
-/** Adds the content of a block to that of the blocks before. */
+/** Decompresses a block and appends its content to `out`. */
 export function unpackBlock(block: Uint8Array, out: ByteOutput, frame: FrameState): void {
   const input = new ByteInput(block);
   const literals = new ByteInput(readLiterals(input, frame));
@@ -123,14 +126,14 @@ export function unpackBlock(block: Uint8Array, out: ByteOutput, frame: FrameStat
   out.put(literals.take(literals.left));
 }
 
-/** Writes one of the three numbers of each sequence. */
+/** Writes one of the three fields of every sequence. */
 interface Column {
-  /** What takes a reader into the state of this sequence. */
+  /** Writes the bits that move a decoder into the FSE state of this sequence. */
   writeState(bits: BitOutput, at: number): void;
   writeExtra(bits: BitOutput, at: number): void;
 }
 
-/** @param descriptions where its table is described; null for the predefined one */
+/** @param descriptions Receives the description of a custom table. Null selects the predefined table. */
 function columnOf(code: Code, values: readonly number[], descriptions: ByteOutput | null): Column {
   const symbols = values.map((value) => code.bases.findLastIndex((base) => base <= value));
   const table = descriptions === null ? code.predefined : writeFseTable(descriptions, symbols, code.logMax);
@@ -147,7 +150,7 @@ function columnOf(code: Code, values: readonly number[], descriptions: ByteOutpu
   };
 }
 
-/** Packs a block so that it needs nothing of those before it. */
+/** Compresses a block without referring to earlier blocks. */
 export function packBlock(block: Uint8Array): Uint8Array {
   const { sequences, rest } = findSequences(block, block.length);
   const out = new ByteOutput();
@@ -174,7 +177,7 @@ export function packBlock(block: Uint8Array): Uint8Array {
     sequences.map(({ length }) => length),
     descriptions,
   );
-  // Everything in the opposite order to that of unpackBlock.
+  // The stream is read backwards, so write everything in the reverse order of decompressZstdBlock.
   const bits = new BitOutput(out);
   for (let at = count - 1; at >= 0; at--) {
     for (const column of [literal, match, offset]) column.writeExtra(bits, at);

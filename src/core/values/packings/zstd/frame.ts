@@ -1,4 +1,4 @@
-/** Zstandard's frames (RFC 8878, 3.1), without dictionaries. */
+/** Reads and writes Zstandard frames (RFC 8878, 3.1). Dictionaries are not supported. */
 
 import { ByteOutput, magicBytes, piecesOf, type ByteInput } from '../../byte-streams.ts';
 import type { Codec, Wrap } from '../../codec.ts';
@@ -11,10 +11,10 @@ const MAGIC = magicBytes('\x28\xb5\x2f\xfd');
 const FLAG = { checksum: 4, reserved: 8, singleSegment: 32 } as const;
 const BLOCK = { raw: 0, run: 1, compressed: 2 } as const;
 const BLOCK_BYTES_MAX = 128 * 1024;
-/** A size in two bytes counts from here. */
+/** A content size that is stored in two bytes is relative to this value. */
 const TWO_BYTES_BASE = 256;
 
-/** Always with the size of the content, which `Zstd.decompressedSize` asks for. */
+/** The frame always includes the content size, because `Zstd.decompressedSize` in Java requires it. */
 const writing =
   (checksum: boolean): Wrap =>
   (inner) => {
@@ -39,7 +39,7 @@ function readFrame(input: ByteInput, out: ByteOutput): Wrap {
   const sizeCode = flags >> 6;
   const checksum = (flags & FLAG.checksum) !== 0;
   wellFormed((flags & FLAG.reserved) === 0);
-  // The size of the window does not matter where all of the content is kept.
+  // Skip the window size. It is irrelevant, because all content stays in memory.
   if (!single) input.byte();
   if (input.little((1 << (flags & 3)) >> 1) !== 0) throw new ValueError('dictionary');
   const size = single || sizeCode > 0 ? input.little(1 << sizeCode) + (sizeCode === 1 ? TWO_BYTES_BASE : 0) : null;
@@ -58,7 +58,7 @@ function readFrame(input: ByteInput, out: ByteOutput): Wrap {
   return writing(checksum);
 }
 
-/** Several frames go back as one. */
+/** Several frames are written back as one. */
 export const zstd: Codec = {
   label: 'zstd',
   kind: 'packing',

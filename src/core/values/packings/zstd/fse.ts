@@ -1,10 +1,13 @@
-/** Finite State Entropy (RFC 8878, 4.1): tables of states, and their descriptions. */
+/** Implements Finite State Entropy coding (RFC 8878, 4.1): the state tables and their serialized descriptions. */
 
 import type { ByteInput, ByteOutput } from '../../byte-streams.ts';
 import { wellFormed } from '../../value-error.ts';
 import { BitOutput, bitsAt, highBit, type BitInput } from './bits.ts';
 
-/** A state stands for a symbol; the next one is `base` plus so many `bits` of the stream. */
+/**
+ * A decoder state, which emits `symbol`. The index of the next state is `base` plus a number of `bits` bits from the
+ * stream.
+ */
 export interface FseState {
   readonly index: number;
   readonly symbol: number;
@@ -12,13 +15,13 @@ export interface FseState {
   readonly base: number;
 }
 
-/** As many states as a power of two. */
+/** A table of decoder states. Its length is a power of two. */
 export type FseTable = readonly FseState[];
 
 const LOG_MIN = 5;
 const sizeOf = (shares: readonly number[]): number => shares.reduce((sum, share) => sum + Math.abs(share), 0);
 
-/** @param shares how many states each symbol has; -1 is one state, at the end */
+/** @param normalizedCounts The number of states for each symbol. -1 means a single state at the end of the table. */
 export function fseTable(shares: readonly number[]): FseTable {
   const size = sizeOf(shares);
   const symbols = new Array<number>(size).fill(0);
@@ -40,20 +43,20 @@ export function fseTable(shares: readonly number[]): FseTable {
   });
 }
 
-/** The state that a stream begins in. */
 export const firstState = (table: FseTable, input: BitInput): FseState =>
   table[input.read(highBit(table.length))] as FseState;
-/** The state behind another. */
 export const nextState = (table: FseTable, { base, bits }: FseState, input: BitInput): FseState =>
   table[base + input.read(bits)] as FseState;
 
-/** With so many states left, a share takes `width` bits; the `short` smallest take one less. */
+/**
+ * With `left` states still unassigned, a count is stored in `width` bits. The `short` smallest values use one bit less.
+ */
 function shareField(left: number): { width: number; short: number; half: number } {
   const width = highBit(left + 1) + 1;
   return { width, short: (1 << width) - 2 - left, half: 1 << (width - 1) };
 }
 
-/** Reads the description of a table. */
+/** Reads a table description and builds the table. */
 export function readFseTable(input: ByteInput, logMax: number, symbolCount: number): FseTable {
   let at = 8 * input.at;
   const read = (count: number): number => bitsAt(input.bytes, (at += count) - count, count);
@@ -74,11 +77,14 @@ export function readFseTable(input: ByteInput, logMax: number, symbolCount: numb
   return fseTable(shares);
 }
 
-/** Writes the description of a table that suits these symbols, of which there are fewer different ones than states. */
+/**
+ * Builds a table for these symbols and writes its description. The table must have more states than there are distinct
+ * symbols.
+ */
 export function writeFseTable(out: ByteOutput, symbols: readonly number[], log: number): FseTable {
   const counts = new Array<number>(symbols.reduce((a, b) => Math.max(a, b), 1) + 1).fill(0);
   for (const symbol of symbols) (counts[symbol] as number)++;
-  // Each symbol up to the highest gets a state, which costs little and spares the runs of zeros.
+  // Give every symbol up to the highest at least one state. That costs little, and avoids encoding runs of zeros.
   const shares = counts.map((count) => 1 + Math.floor((count * ((1 << log) - counts.length)) / symbols.length));
   (shares[counts.indexOf(Math.max(...counts))] as number) += (1 << log) - sizeOf(shares);
   const bits = new BitOutput(out);
@@ -94,7 +100,10 @@ export function writeFseTable(out: ByteOutput, symbols: readonly number[], log: 
   return fseTable(shares);
 }
 
-/** The states that a reader has to go through for these symbols. They are found from the last to the first. */
+/**
+ * Returns the states that a decoder must pass through to emit these symbols. They are computed from the last symbol to
+ * the first.
+ */
 export function statesFor(table: FseTable, symbols: readonly number[]): FseState[] {
   const leadingTo: FseState[][] = [];
   for (const state of table)

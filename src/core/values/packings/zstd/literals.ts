@@ -1,16 +1,21 @@
-/** The literals of a block (RFC 8878, 3.1.1.3.1), with their Huffman code (4.2). */
+/**
+ * Reads and writes the literals section of a Zstandard block (RFC 8878, 3.1.1.3.1), including its Huffman coding (4.2).
+ */
 
 import { ByteInput, ByteOutput, piecesOf } from '../../byte-streams.ts';
 import { wellFormed } from '../../value-error.ts';
 import { BitInput, BitOutput, highBit } from './bits.ts';
 import { firstState, nextState, readFseTable } from './fse.ts';
 
-/** For each value of the next bits: the byte, and 256 times how many of the bits are its code. */
+/**
+ * A decoding table, indexed by the next bits of the stream. Each entry has the symbol in its low byte and the code
+ * length in its high byte.
+ */
 export type HuffmanTable = Uint16Array;
 
 const TYPE = { raw: 0, run: 1, coded: 2, codedAsBefore: 3 } as const;
 const CODE_BITS_MAX = 11;
-/** So many weights can be written as they are, which is enough for ASCII. */
+/** Up to this many weights can be written without FSE compression, which is enough for ASCII. */
 const PLAIN_WEIGHTS_MAX = 128;
 const CODED_BYTES_MIN = 256;
 
@@ -22,7 +27,7 @@ function readWeights(input: ByteInput): number[] {
   const table = readFseTable(coded, 6, CODE_BITS_MAX + 2);
   const bits = new BitInput(coded.take(coded.left));
   const weights: number[] = [];
-  // Two states take turns until the bits run out.
+  // Two interleaved FSE states alternate until the bits run out.
   let state = firstState(table, bits);
   let other = firstState(table, bits);
   while (bits.left >= 0) {
@@ -32,7 +37,10 @@ function readWeights(input: ByteInput): number[] {
   return [...weights, state.symbol];
 }
 
-/** @param given the weights of all bytes but the last, which has what is missing to a power of two */
+/**
+ * @param weights The weights of all symbols except the last. The last weight is implied, because the total must be a
+ *   power of two.
+ */
 function huffmanTable(given: readonly number[]): HuffmanTable {
   const sum = given.reduce((total, weight) => total + ((1 << weight) >> 1), 0);
   const log = highBit(sum) + 1;
@@ -57,7 +65,7 @@ function decodeStream(stream: Uint8Array, table: HuffmanTable, into: Uint8Array)
   wellFormed(bits.left === 0);
 }
 
-/** @param frame keeps the code for the next block */
+/** @param frame Stores the Huffman table, which the next block may reuse. */
 export function readLiterals(input: ByteInput, frame: { huffman: HuffmanTable | null }): Uint8Array {
   const first = input.byte();
   const type = first & 3;
@@ -80,7 +88,7 @@ export function readLiterals(input: ByteInput, frame: { huffman: HuffmanTable | 
   return literals;
 }
 
-/** Huffman's construction; where a code gets too long, again with counts that differ less. */
+/** Builds a Huffman code. If a code is too long, it flattens the counts and tries again. */
 function weightsFor(counts: readonly number[]): number[] {
   const lengths = counts.map(() => 0);
   const trees = counts.flatMap((count, byte) => (count === 0 ? [] : [{ count, bytes: [byte] }]));
@@ -98,7 +106,10 @@ function weightsFor(counts: readonly number[]): number[] {
     : lengths.map((length) => (length === 0 ? 0 : longest + 1 - length));
 }
 
-/** Weights and four streams; null for bytes beyond ASCII, or all alike. */
+/**
+ * Encodes literals as Huffman weights and four streams. Returns null if they contain non-ASCII bytes, or only one
+ * distinct byte.
+ */
 function huffmanCoded(literals: Uint8Array): Uint8Array | null {
   const counts = new Array<number>(256).fill(0);
   for (const byte of literals) (counts[byte] as number)++;
@@ -126,7 +137,10 @@ function huffmanCoded(literals: Uint8Array): Uint8Array | null {
   return out.written();
 }
 
-/** Coded where that is shorter; always with the widest of the headers. */
+/**
+ * Writes the literals with Huffman coding if that is shorter, and raw otherwise. It always uses the widest header
+ * format.
+ */
 export function writeLiterals(out: ByteOutput, literals: Uint8Array): void {
   const coded = literals.length < CODED_BYTES_MIN ? null : huffmanCoded(literals);
   const header = (3 << 2) + (literals.length << 4);

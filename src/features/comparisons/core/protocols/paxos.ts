@@ -1,6 +1,7 @@
 /**
- * A model of Paxos for one value; each machine proposes, accepts and learns. The leader proposes the write. One that hears
- * no end proposes a no-op under a higher ballot, and has to take over whatever a majority may have accepted.
+ * A model of single-value Paxos in which every machine is proposer, acceptor and learner. The leader proposes the
+ * write. A machine that learns no outcome proposes a no-op with a higher ballot, and must adopt any value that a
+ * majority may have accepted.
  */
 
 import type { ProtocolDecision } from '../../contract.ts';
@@ -25,10 +26,12 @@ type Message =
 
 class PaxosMachine implements SimulatedMachine<Message> {
   readonly #world: MachineWorld<Message>;
-  /** Both on the disk. */
+  /** `#promised` and `#accepted` are durable state, which survives a crash. */
   #promised = 0;
   #accepted: Proposal | null = null;
-  /** What it proposes now. Of three machines, itself and the first that answers are a majority. */
+  /**
+   * This machine's current proposal. With three machines, the proposer and the first machine to reply form a majority.
+   */
   #own: (Proposal & { readonly awaits: 'PROMISE' | 'ACCEPTED' }) | null = null;
 
   constructor(world: MachineWorld<Message>) {
@@ -85,7 +88,7 @@ class PaxosMachine implements SimulatedMachine<Message> {
     this.#world.note('accepted');
   }
 
-  /** Each machine has ballots of its own: the leader 1, 4, 7, the next one 2, 5, 8. */
+  /** Each machine uses its own ballot numbers: 1, 4, 7 for the leader, 2, 5, 8 for the next machine, and so on. */
   #propose(value: ProtocolDecision, above = 0): void {
     let ballot = LEADER + 1 - this.#world.id;
     while (ballot <= Math.max(above, this.#promised)) ballot += MACHINES.length;

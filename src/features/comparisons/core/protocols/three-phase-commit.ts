@@ -1,6 +1,7 @@
 /**
- * A model of three-phase commit, without the quorums of its later forms. Whoever is silent counts as dead: a participant then
- * takes over, and commits if anybody it reaches has pre-committed. One that comes back from the dead asks first.
+ * A model of classic three-phase commit, without the quorums of later variants. A silent coordinator is presumed dead.
+ * A participant then takes over, and commits if any reachable machine has pre-committed. A machine that recovers asks
+ * the others for their state first.
  */
 
 import type { ProtocolDecision } from '../../contract.ts';
@@ -16,9 +17,9 @@ type Message = 'CAN-COMMIT' | 'YES' | 'PRE-COMMIT' | 'ACK' | 'COMMIT' | 'ABORT' 
 
 class ThreePhaseMachine implements SimulatedMachine<Message> {
   readonly #world: MachineWorld<Message>;
-  /** On the disk. */
+  /** Durable state, which survives a crash. */
   #state: 'idle' | 'voted' | 'precommitted' = 'idle';
-  /** Those that this machine takes for alive, once it coordinates. */
+  /** The machines that this one believes to be alive, used when it acts as coordinator. */
   #alive: readonly number[];
   #answers = 0;
 

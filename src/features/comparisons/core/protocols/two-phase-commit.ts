@@ -1,6 +1,6 @@
 /**
- * A model of two-phase commit, in which everybody is willing. A participant that has voted and hears nothing asks the
- * others (cooperative termination); a coordinator without a decision aborts.
+ * A model of two-phase commit in which every participant votes yes. A participant that times out after voting asks the
+ * others (cooperative termination). A coordinator that times out without a decision aborts.
  */
 
 import type { ProtocolDecision } from '../../contract.ts';
@@ -9,7 +9,7 @@ import { LEADER, onSilence, type SimulatedProtocol } from '../three-machines.ts'
 type Message = 'PREPARE' | 'YES' | 'COMMIT' | 'ABORT' | 'DECISION?' | 'UNSURE';
 
 export const twoPhaseCommit: SimulatedProtocol<Message> = (world) => {
-  /** On the disk. */
+  /** Durable state, which survives a crash. */
   let prepared = false;
   const votes = new Set<number>();
   const send = (to: number, message: Message): void => world.send(to, message, message);
@@ -46,7 +46,7 @@ export const twoPhaseCommit: SimulatedProtocol<Message> = (world) => {
       } else if (message === 'YES') {
         if (votes.add(from).size === world.others.length && world.decision === null) announce('commit');
       } else if (message === 'DECISION?') {
-        // Without its vote nobody can have committed.
+        // This machine has not voted, so no other machine can have committed.
         if (!prepared) world.decide('abort');
         tell(from);
       } else if (message !== 'UNSURE') {

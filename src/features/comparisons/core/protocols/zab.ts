@@ -1,6 +1,6 @@
 /**
- * ZAB by the server's own `FastLeaderElection`, `Leader` and `Learner`. Only what `QuorumPeer` does around them is made up
- * here: a disk that takes no time, and links without sockets.
+ * Runs ZAB with the embedded server's real `FastLeaderElection`, `Leader` and `Learner`. Only the role of `QuorumPeer`
+ * is simulated, with an instantaneous disk and links without sockets.
  */
 
 import { silentLogger } from '../../../../core/base/logger.ts';
@@ -28,11 +28,11 @@ import {
 type Message =
   | { readonly to: 'election'; readonly payload: Uint8Array }
   | { readonly to: 'leader'; readonly packet: LearnerMessage }
-  /** `log` stands for the tree that follows a SNAP. */
+  /** `log` takes the place of the snapshot that follows a SNAP packet. */
   | { readonly to: 'learner'; readonly packet: LeaderMessage; readonly log: readonly Transaction[] };
 
 const LIMITS = { tickMs: TIMEOUT_MS / 5, initLimit: 10, syncLimit: 5, configVersion: 0n };
-/** Something is written before, so that the logs have a common past. */
+/** One earlier transaction gives all logs a common history. */
 const EARLIER = makeZxid(1, 1);
 const WRITE = makeZxid(1, 2);
 
@@ -42,7 +42,7 @@ const setData = (zxid: bigint): Transaction => ({
   digest: null,
 });
 
-/** As Leader.getPacketType names them. */
+/** Returns the packet name that Leader.getPacketType uses. */
 const labelOf = (packet: LeaderMessage | LearnerMessage): string | null =>
   packet.kind === 'ping'
     ? null
@@ -59,9 +59,12 @@ class ZabMachine implements SimulatedMachine<Message> {
   #role: Leader | Learner | null = null;
   #follows = 0;
   #snapshot: readonly Transaction[] = [];
-  /** Of learners that were quicker than this machine's own election; a socket's backlog holds them. */
+  /**
+   * Messages from learners that finished the election before this machine did. On a real server, they wait in the
+   * socket backlog.
+   */
   #early: LeaderInput[] = [];
-  /** The last vote drawn to each machine: repeats are not. */
+  /** The last vote that was drawn for each recipient. Repeated votes are not drawn. */
   readonly #votes = new Map<bigint, string>();
 
   constructor(world: MachineWorld<Message>) {
@@ -84,7 +87,7 @@ class ZabMachine implements SimulatedMachine<Message> {
     this.#lead({ kind: 'propose', txn: setData(WRITE) });
   }
 
-  /** The election tries again by itself; its next votes are worth drawing. */
+  /** The election retries by itself. Clearing the map only makes its next votes appear in the diagram. */
   retry(): void {
     this.#votes.clear();
   }
@@ -207,7 +210,7 @@ class ZabMachine implements SimulatedMachine<Message> {
     this.#look();
   }
 
-  /** A new epoch settles all of the last one: what its leader's log has, counts. */
+  /** A new epoch decides the outcome of the write: it is committed if the new leader's log contains it. */
   #serve(epoch: number): void {
     this.#election.setEpoch(BigInt(epoch));
     if (epoch > epochOf(WRITE))

@@ -1,4 +1,4 @@
-/** ACLs, and who the session is. */
+/** The console commands for ACLs and authentication. */
 
 import { encodeUtf8 } from '../../../../core/base/text.ts';
 import { formatAcl, formatPerms, isMasked, parseAcl, type Acl, type Id } from '../../../../core/model/acl.ts';
@@ -21,7 +21,10 @@ async function digestOf(call: Invocation, login: string): Promise<Id> {
   return { scheme: 'digest', id: await digestId(call.host.hash, user, password.join(':')) };
 }
 
-/** Entries with commas (zkCli) or blanks (zk_shell) between. An id may hold both, as a certificate's name does. */
+/**
+ * Parses ACL entries separated by commas (zkCli) or spaces (zk_shell). An id may itself contain both, as the
+ * distinguished name of a certificate does.
+ */
 export async function typedAcl(call: Invocation, text: string): Promise<Acl[]> {
   const acl: Acl[] = [];
   const { entries, explicit } = splitAclEntries(text);

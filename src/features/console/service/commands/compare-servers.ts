@@ -1,10 +1,12 @@
-/** The verdict of `chkzk`: whether the servers have one leader, and are close to its zxid and znode count. */
+/** Implements the check of `chkzk`: the servers must have one leader, and be close to its zxid and znode count. */
 
 import { counterOf } from '../../../../core/model/zxid.ts';
 import { compareNodeCounts, type NodeCountReading } from '../../../../app/core/cluster/divergence.ts';
 import type { SrvrReport } from '../../../../app/service/cluster/parse-srvr.ts';
 
-/** It has only `server` if that server did not reply, or does not serve. */
+/**
+ * The parsed `srvr` reply of one server. Only `server` is set if the server did not reply or is not serving requests.
+ */
 export type ServerReport = { readonly server: string } & Partial<SrvrReport>;
 
 /** The servers are not read at the same moment, so writes in between can explain a small difference. */
@@ -28,7 +30,7 @@ function toReading(report: ServerReport): NodeCountReading {
   return { server, reach: 'up', product, role, zxid, nodeCount, version };
 }
 
-/** Whether servers at the same zxid have different znode counts, by the same rule as Health. */
+/** Returns whether servers at the same zxid have different znode counts. Health monitoring uses the same rule. */
 export async function haveDiverged(
   reports: readonly ServerReport[],
   readAgain: () => Promise<readonly ServerReport[]>,

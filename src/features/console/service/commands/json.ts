@@ -1,4 +1,7 @@
-/** zk_shell's commands for values that are JSON. They see through packed values, and put them back as they were. */
+/**
+ * The zk_shell commands for JSON values. They decode compressed or encoded values, and write them back in the same
+ * encoding.
+ */
 
 import {
   fieldsAt,
@@ -32,7 +35,7 @@ function parsed(text: string): JsonValue | null {
   } catch {
     return null;
   }
-  // In a list, a lone text or number is found as well.
+  // Wrap the text in an array, so that a top-level string or number is parsed as well.
   const [root] = parseJson(`[${text}]`)?.children ?? [];
   return root === undefined ? null : { text: `[${text}]`, root };
 }
@@ -40,14 +43,14 @@ function parsed(text: string): JsonValue | null {
 const jsonIn = (data: Uint8Array | null): JsonValue | null =>
   data && parsed(valueText(data).text?.replace(/^\ufeff/, '') ?? '');
 
-/** @throws ConsoleError if the path is invalid */
+/** @throws ConsoleError if `keys` is not a valid JSON path. */
 function readJsonPath(keys: string): JsonPath {
   const path = ['', '.', '$.'].includes(keys) ? [] : parseJsonPath(keys);
   if (path === null) throw misuse('badJsonPath', { keys });
   return path;
 }
 
-/** @throws ConsoleError unless the path names a single field */
+/** @throws ConsoleError unless the JSON path selects exactly one field. */
 function readDefinitePath(keys: string): JsonPath {
   const path = readJsonPath(keys);
   if (!isDefinitePath(path)) throw misuse('jsonPathNotUnique', { keys });
@@ -55,8 +58,8 @@ function readDefinitePath(keys: string): JsonPath {
 }
 
 /**
- * Compiles a path, or a template such as `#{host}:#{port}`. The result gives null for a value that lacks a field.
- * A path with `*` or `..` gives one line per match.
+ * Compiles a JSON path, or a template such as `#{host}:#{port}`. The returned function gives null if a field is
+ * missing. A path with `*` or `..` gives one line per match.
  */
 function compileSelector(keys: string): (value: JsonValue) => string | null {
   const pieces = keys.includes('#{') ? keys.split(/#\{([^}]*)\}/) : ['', keys];
@@ -76,7 +79,10 @@ function compileSelector(keys: string): (value: JsonValue) => string | null {
   };
 }
 
-/** A command that prints something of one value, or of all below a node that have it. */
+/**
+ * Creates a command that prints `format(value)` for one znode. With `-R`, it prints a line for each descendant for
+ * which the result is not null.
+ */
 const printing =
   (textOf: (value: JsonValue | null, call: Invocation) => string | null) =>
   async (call: Invocation): Promise<void> => {
@@ -101,7 +107,10 @@ const FORMS = new Map([
   ['json', /./],
 ]);
 
-/** A typed value as JSON. Without a type it is JSON where it can be, else text. */
+/**
+ * Converts an argument to a JSON literal of the given type. Without a type, valid JSON is used unchanged and anything
+ * else becomes a string.
+ */
 function literalOf(word: string, type: string): string {
   const text = type === 'bool' ? word.toLowerCase() : word;
   const isJson = parsed(text) !== null;
@@ -112,10 +121,12 @@ function literalOf(word: string, type: string): string {
 
 type JsonEdit = (value: JsonValue) => string;
 
-/** ASCII has the same bytes in every encoding that can be mistaken for another. */
+/**
+ * Removes the ASCII characters, because they have the same bytes in all encodings that can be confused with each other.
+ */
 const nonAscii = (text: string): string => text.replace(/\p{ASCII}/gu, '');
 
-/** Reads a value, changes it, and writes it at the version that was read. */
+/** Reads a value, applies the edits, and writes the result only if the znode still has the version that was read. */
 async function change(call: Invocation, edits: readonly JsonEdit[]): Promise<void> {
   const path = call.target();
   const { data, stat } = await call.client.getData(path, call.reading);
@@ -176,7 +187,7 @@ function changeList(call: Invocation): Promise<void> {
   ]);
 }
 
-/** The children of a node by what they have in a field. */
+/** Groups the children of a znode by the value of a JSON field. */
 async function childrenByValue(call: Invocation): Promise<Map<string, string[]>> {
   const root = call.path();
   const keys = call.args.text('keys');

@@ -1,4 +1,4 @@
-/** The shape and size of a subtree. */
+/** The console commands that show the structure and size of a subtree. */
 
 import { statIfShown } from '../../../../core/client/presence.ts';
 import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
@@ -8,7 +8,7 @@ import { pathPart, statFields } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 import { eachListing, inOrder, withWalk } from '../walking.ts';
 
-/** A line for each of these children: created, changed, owner, bytes, children, name. */
+/** Prints a table with one row per child: creation time, modification time, owner, size, child count and name. */
 export async function printSummary(call: Invocation, parent: string, names: readonly string[]): Promise<void> {
   const read = async (name: string) => ({
     name,
@@ -46,7 +46,7 @@ async function summary(call: Invocation): Promise<void> {
 
 function tree(call: Invocation): Promise<void> {
   const { args } = call;
-  // zk_shell's `tree 1`.
+  // In zk_shell, a single numeric argument is the depth, as in `tree 1`.
   const onlyDepth = /^\d{1,2}$/.test(args.text('path')) && !args.has('max_depth');
   return eachListing(
     call,
@@ -64,7 +64,7 @@ function tree(call: Invocation): Promise<void> {
   );
 }
 
-/** All nodes below each of those down to a depth, as zk_shell counts them. */
+/** Prints the number of descendants of each znode down to the given depth, as zk_shell's `child_count` does. */
 async function childCount(call: Invocation): Promise<void> {
   const levels = call.args.integer(0, 'depth') ?? 1;
   const open: { path: string; count: number }[] = [];

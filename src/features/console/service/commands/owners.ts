@@ -1,4 +1,4 @@
-/** Which client stands behind a node or a session. */
+/** The `who` command, which finds the client that owns an ephemeral znode or a session. */
 
 import { parseConnectString } from '../../../../core/client/connect-string.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
@@ -12,7 +12,10 @@ import { pathPart } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 import { withWalk } from '../walking.ts';
 
-/** `session address server`, as zk_shell prints it; with the path in front where there are several. */
+/**
+ * Prints `session address server` for each owner, as zk_shell does. The line starts with the znode's path if one is
+ * given.
+ */
 async function printOwners(
   call: Invocation,
   owned: readonly { readonly path?: string; readonly session: bigint }[],

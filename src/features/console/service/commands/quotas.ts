@@ -1,4 +1,4 @@
-/** Quotas, with the nodes and texts that zkCli makes (SetQuotaCommand, DelQuotaCommand). */
+/** The console's quota commands. They create the same znodes and values as zkCli (SetQuotaCommand, DelQuotaCommand). */
 
 import { decodeUtf8 } from '../../../../core/base/text.ts';
 import { Op } from '../../../../core/client/op.ts';
@@ -19,7 +19,7 @@ import type { CommandGroup, Invocation } from '../invocation.ts';
 import { setValue } from '../writing/one-node.ts';
 import { sendTransaction } from '../writing/recorded-writes.ts';
 
-/** @returns null where the path has no quota */
+/** @returns Null if the path has no quota. */
 async function readLimits(
   call: Invocation,
   path: string,

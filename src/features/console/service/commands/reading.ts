@@ -1,4 +1,4 @@
-/** Moving about, and reading one node. */
+/** The console commands that change the current directory or read a single znode. */
 
 import { toBase64 } from '../../../../core/base/base64.ts';
 import { NO_BYTES } from '../../../../core/base/bytes.ts';
@@ -18,7 +18,7 @@ async function ls(call: Invocation): Promise<void> {
   const { args } = call;
   const path = call.path();
   if (args.on('-R')) {
-    // In the order of ZKUtil.visitSubTreeDFS: all children of a node, then what is below each.
+    // Print in the order of ZKUtil.visitSubTreeDFS: first all children of a znode, then the subtree of each child.
     const print = (each: string): void => call.result([pathPart(each)], { path: each });
     return eachListing(call, path, 0, (node) => {
       if (node.path === path) print(path);

@@ -1,4 +1,4 @@
-/** Commands about commands. */
+/** The console commands for scripting, most of which run or repeat other commands. */
 
 import { decodeUtf8 } from '../../../../core/base/text.ts';
 import { pause, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
@@ -7,7 +7,7 @@ import type { CommandGroup, Invocation } from '../invocation.ts';
 import type { ConsoleOutput } from '../ports.ts';
 import { QUOTING_MODES } from '../quoting.ts';
 
-/** What a timer can wait, with room to spare. */
+/** The longest delay, chosen to stay well below the maximum that a timer supports. */
 const SECONDS_MAX = 1_000_000;
 const HISTORY_SHOWN_MAX = 50;
 
@@ -17,7 +17,11 @@ function millisecondsOf(call: Invocation, name: string): number {
   return Number(word) * 1_000;
 }
 
-/** @param times 0: until it is cancelled */
+/**
+ * Runs `action` repeatedly, with a pause between runs.
+ *
+ * @param times The number of runs, or 0 to repeat until the command is cancelled.
+ */
 export async function repeat(
   call: Invocation,
   times: number,
@@ -31,7 +35,10 @@ export async function repeat(
   }
 }
 
-/** Each word is a command, as in zk_shell; without quotes all are one: `time ls /`. */
+/**
+ * Runs each quoted argument as a separate command, as zk_shell does. Unquoted arguments form a single command, as in
+ * `time ls /`.
+ */
 async function runNamed(call: Invocation): Promise<void> {
   const texts = call.args.texts('command');
   const isOne = call.args.words('command')[0]?.plain === true && !/\s/.test(texts[0] ?? '');
@@ -45,7 +52,7 @@ async function time(call: Invocation): Promise<void> {
   call.note('took', { seconds: ((call.host.clock.monotonicMs() - startMs) / 1_000).toFixed(3) });
 }
 
-/** What a command prints as its result. */
+/** Runs a command and returns its result lines as text instead of printing them. */
 async function resultOf(call: Invocation, text: string): Promise<string> {
   const lines: string[] = [];
   const { output: outer } = call;

@@ -1,4 +1,6 @@
-/** Finding nodes: by the common filter, and by zk_shell's expressions. */
+/**
+ * The console commands that search for znodes, with either the shared filter syntax or zk_shell's regular expressions.
+ */
 
 import { WORDS, type Filter } from '../../../../core/filter/filter.ts';
 import { FIND_OPTIONS, joinFilter } from '../../../../core/filter/find-options.ts';
@@ -67,7 +69,8 @@ function find(call: Invocation): Promise<void> {
     words.join(' ').includes(' ') && (Object.hasOwn(WORDS, opening) || /^(?:not$|[($])/.test(opening));
   const root = call.path(beginsFilter ? '' : words.shift());
   const [only = ' '] = words.length === 1 ? words : [];
-  // One word is zk_shell's expression for the path, unless it is none: `*.json`.
+  // A single argument is a regular expression for the path, as in zk_shell, unless it is not a valid one (such as
+  // `*.json`).
   const isExpression = !/[\s<>]/.test(only) && matching(only) !== null;
   const rest: Filter = isExpression
     ? { on: 'path', pattern: expressionOf(only, call.name === 'ifind') }

@@ -1,4 +1,4 @@
-/** Four-letter words, and the members of the ensemble. */
+/** The console commands that send four-letter commands, and that show or change the ensemble's membership. */
 
 import { NO_BYTES } from '../../../../core/base/bytes.ts';
 import { decodeTextFile } from '../../../../core/base/text-file.ts';
@@ -25,7 +25,7 @@ import { remember } from '../writing/record.ts';
 import { areCloseToLeader, haveDiverged, type ServerReport } from './compare-servers.ts';
 
 const ANSWER_WITHIN_MS = 5_000;
-/** Those of FourLetterCommands that only tell. */
+/** The commands in Apache's FourLetterCommands that do not change the server. */
 const TELLING = [
   'conf',
   'cons',
@@ -43,20 +43,23 @@ const TELLING = [
   'wchp',
   'wchs',
 ];
-/** The commands of ClickHouse Keeper that only read. */
+/** The additional read-only four-letter commands of ClickHouse Keeper. */
 const KEEPER_READS = ['apiv', 'ftfl', 'lgif', 'pfev'];
-/** Keeper allows these by default, although they change the cluster. */
+/** ClickHouse Keeper allows these commands by default, although they change the cluster. */
 const KEEPER_WRITES: Readonly<Partial<Record<string, TextKey>>> = {
   rcvr: 'willRecoverKeeper',
   rqld: 'willChangeLeader',
   ydld: 'willChangeLeader',
   csnp: 'willSnapshot',
 };
-/** An empty reply to these can also mean that there is nothing to list. */
+/** For these commands, an empty reply can also mean that there is nothing to list. */
 const MAY_BE_EMPTY = ['cons', 'wchc', 'wchp'];
 const CONFIG_BYTES_MAX = 1_000_000;
 
-/** Those that are named; else the session's server, or all where it has none. */
+/**
+ * Returns the servers named in the `hosts` argument. The default is the session's server, or all servers if the session
+ * is not connected.
+ */
 function serversOf({ args, client, session }: Invocation, all = false): readonly ServerAddress[] {
   if (args.text('hosts') !== '') return parseConnectString(args.text('hosts')).servers;
   return all || args.on('--all') || client.state !== 'connected' || client.server === null
@@ -64,7 +67,10 @@ function serversOf({ args, client, session }: Invocation, all = false): readonly
     : [client.server];
 }
 
-/** Asks all at once. What one does not tell is said, and its text is null. */
+/**
+ * Sends a four-letter command to the servers concurrently. If a server fails or refuses, a note is printed and its
+ * `text` is null.
+ */
 function askEach(
   call: Invocation,
   servers: readonly ServerAddress[],
@@ -140,7 +146,7 @@ const versionIn = (config: string): string => /^version=(\w+)/m.exec(config)?.[1
 async function config(call: Invocation): Promise<void> {
   const { data, stat } = await call.client.getConfig(call.reading);
   const text = decodeUtf8(data ?? NO_BYTES);
-  // ConfigUtils.getClientConfigStr
+  // The `-c` output follows Apache's ConfigUtils.getClientConfigStr.
   const clients = [...text.matchAll(/^server\.\d+=.*;(.+)$/gm)].map(([, address]) => address);
   call.result(call.args.on('-c') ? `${versionIn(text)} ${clients.join(',')}` : text, {
     config: text,
@@ -214,7 +220,7 @@ async function reconfig(call: Invocation): Promise<void> {
 
 const WORD_USAGE = '[--all] [--match text] [hosts] [match]';
 
-/** Each word is a command of its own, but for `stat`, which is zkCli's. */
+/** One console command for each four-letter command, except `stat`, which is zkCli's command for a znode's stat. */
 export const fourLetterCommands: Readonly<Record<string, ConsoleCommand>> = Object.fromEntries(
   [...TELLING, 'crst', 'srst']
     .filter((word) => word !== 'stat')

@@ -1,4 +1,4 @@
-/** The console's own session. */
+/** The commands that open, inspect and close the console's own session. */
 
 import { formatAddress } from '../../../../core/model/server-names.ts';
 import { formatId } from '../../../../core/model/zxid.ts';

@@ -1,4 +1,7 @@
-/** Deleting, copying, moving and comparing subtrees, also those of other ensembles and of exports. */
+/**
+ * The console commands that delete, copy, move and compare subtrees, including those in other ensembles and in export
+ * files.
+ */
 
 import { NO_BYTES } from '../../../../core/base/bytes.ts';
 import { encodeUtf8 } from '../../../../core/base/text.ts';
@@ -26,7 +29,10 @@ import { deleteMany, jobFor, liveSide, PLANNED_MAX, printSome, runJob, runReview
 import { factsOf, remember, sayUndo } from '../writing/record.ts';
 import { createOne, createOrSet } from './writing.ts';
 
-/** A `*` in a path is never a pattern: Kafka and Dubbo have nodes of that name, and once it is gone their siblings would be meant. */
+/**
+ * Returns the roots of the subtrees to delete. A `*` in a path is never a wildcard: Kafka and Dubbo have znodes named
+ * `*`, and once such a znode is gone, a wildcard would match its siblings.
+ */
 async function chosenTops(call: Invocation): Promise<string[]> {
   const paths = call.args.texts('path').map((typed) => call.target(typed));
   for (const path of paths) {
@@ -66,7 +72,7 @@ async function deleteAll(call: Invocation): Promise<void> {
     unreadable: [unread],
   } = walk;
   if (truncated) throw refusal('tooManyToDelete', { most: PLANNED_MAX });
-  // What cannot be read could not be put back.
+  // Refuse to delete an unreadable znode, because undo could not restore it.
   if (unread !== undefined) throw new KeeperError(ErrorCode.NoAuth, unread);
   const bytes = planned.reduce((sum, { dataLength }) => sum + dataLength, 0);
   const ephemerals = planned.filter(({ ephemeral }) => ephemeral).length;
@@ -97,21 +103,23 @@ async function deleteAll(call: Invocation): Promise<void> {
   check();
 }
 
-/** One end, as zk_shell writes them: a path, `zk://hosts/path`, `json://export` or `file://value`. */
+/**
+ * A source or destination in zk_shell's notation: a znode path, `zk://hosts/path`, `json://export` or `file://value`.
+ */
 type End =
   | { readonly kind: 'live'; readonly session: ConsoleSession; readonly path: string }
   | { readonly kind: 'json' | 'file'; readonly file: string; readonly path: string };
 
-/** Opens `src` and `dst` for the time of some work. */
+/** Opens the `src` and `dst` locations, runs `work`, and closes any sessions that were opened for them. */
 async function withEnds(call: Invocation, work: (from: End, to: End) => Promise<void>): Promise<void> {
   const opened: ConsoleSession[] = [];
   const open = async (name: 'src' | 'dst'): Promise<End> => {
     const text = call.args.text(name);
-    // The `!` form of json:// ends with a znode path, which keeps the usual rules.
+    // The `!` form of json:// ends with a znode path, so it is not parsed with the rules for local file names.
     const typed = /^(?:file:\/\/|json:\/\/(?![^/]*!))/.test(text) ? call.fileName(name) : text;
     const [, scheme, first = '', rest = ''] = /^(zk|json|file):\/\/([^/]*)([^]*)$/.exec(typed) ?? [];
     if (scheme === undefined) return { kind: 'live', session: call.session, path: call.target(typed) };
-    // `json://!tmp!a.json/app`: a part of a file whose slashes are written as `!`.
+    // `json://!tmp!a.json/app` means the subtree /app in the file /tmp/a.json, whose slashes are written as `!`.
     if (scheme === 'json' && first.includes('!'))
       return { kind: scheme, file: first.replaceAll('!', '/'), path: call.path(rest || '/') };
     if (scheme === 'json' || scheme === 'file') return { kind: scheme, file: first + rest, path: '/' };

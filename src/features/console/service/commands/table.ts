@@ -1,4 +1,4 @@
-/** Every command, under its names; and `help`, which is read from here. */
+/** The registry of all console commands and their aliases, and the `help` command that is generated from it. */
 
 import { misuse } from '../console-error.ts';
 import type { CommandGroup, ConsoleCommand, Invocation } from '../invocation.ts';
@@ -44,13 +44,17 @@ export const ALL_COMMANDS: readonly NamedCommand[] = [...Object.values(GROUPS), 
 const namesOfCommand = ({ name, command }: NamedCommand): string[] => [name, ...(command.aliases ?? [])];
 export const COMMAND_NAMES = ALL_COMMANDS.flatMap(namesOfCommand);
 
-/** `getacl`, `getAcl` and `get_acl` are one name. */
+/** Normalizes a command name, so that `getacl`, `getAcl` and `get_acl` are equal. */
 const folded = (name: string): string => name.toLowerCase().replace(/[_-]/g, '');
 const BY_NAME = new Map(
   ALL_COMMANDS.flatMap((each) => namesOfCommand(each).map((name) => [folded(name), each] as const)),
 );
 
-/** @throws ConsoleError, with names that are like it */
+/**
+ * Looks up a command by its name or alias.
+ *
+ * @throws ConsoleError, which suggests similar names, if the command is unknown.
+ */
 export function commandNamed(name: string): NamedCommand {
   const found = BY_NAME.get(folded(name));
   if (found !== undefined) return found;

@@ -1,4 +1,4 @@
-/** Several writes as one `multi`. */
+/** The `txn` command, which sends several writes as one `multi` request. */
 
 import type { MultiOp } from '../../../../core/client/api.ts';
 import { Op } from '../../../../core/client/op.ts';
@@ -30,7 +30,7 @@ async function parseOperation(part: Invocation): Promise<MultiOp> {
     await warnIfOpenByDefault(part, node);
     return Op.create(path, data, { mode, acl });
   }
-  // Within a txn, the second word of zk_shell's rm is a version.
+  // Inside a `txn`, the second argument of zk_shell's `rm` is a version and not another path.
   const [typed, ...more] = args.texts('path');
   if (more.length > 1) throw misuse('extraWord', { word: args.text('path') });
   const path = part.target(typed);
@@ -49,7 +49,7 @@ async function txn(call: Invocation): Promise<void> {
       if (words.length > 0) ops.push(await parseOperation(await call.shell.prepare(words, call.scope)));
   }
   if (ops.length === 0) throw misuse('notInTxn');
-  // The name of a sequential znode is not known yet, so its parent stands for it.
+  // The name of a sequential znode is not known yet, so use the path of its parent instead.
   const paths = ops.map((op) =>
     isSequentialCreate(op) ? (parentPath(`${op.request.path}0`) ?? '/') : op.request.path,
   );

@@ -1,4 +1,7 @@
-/** Taking writes back. Must hold: without an id it is a write of this console, never one that somebody made elsewhere. */
+/**
+ * The `undo` command. Without an operation id it undoes only a write of this console, never a write that was made
+ * elsewhere.
+ */
 
 import type { HistoryOperation } from '../../../../app/contract/history.ts';
 import { visible } from '../../../../core/model/visible-text.ts';
@@ -21,9 +24,9 @@ import { deleteMany, liveSide } from '../writing/many-nodes.ts';
 import { factsOf, UNDO_ID_LENGTH } from '../writing/record.ts';
 import { UndoResults, type NotRestored } from '../writing/undo-results.ts';
 
-/** On screen, of all nodes. */
+/** The limit for `undo --list` when no path is given and the output is not piped. */
 const LISTED_MAX = 20;
-/** The reasons that mean that the znode has been written since. */
+/** The skip reasons that mean that the znode was written again after the operation. */
 const CONFLICT_REASONS = ['changed', 'exists'];
 
 const operationsOf = async (call: Invocation): Promise<HistoryOperation[]> =>
@@ -65,10 +68,10 @@ async function chosenWrite(call: Invocation): Promise<OwnWrite> {
 }
 
 /**
- * Undoes an operation and names every znode that it did not restore.
+ * Undoes an operation and prints every znode that could not be restored.
  *
- * @param isOwnWrite whether this console ran the operation
- * @throws ConsoleError unless it restored all
+ * @param isOwnWrite Whether this console ran the operation.
+ * @throws ConsoleError unless all znodes were restored.
  */
 async function restoreOperation(call: Invocation, operation: HistoryOperation, isOwnWrite: boolean): Promise<void> {
   const { journal, clock, tools } = call.host;
@@ -144,7 +147,8 @@ async function undo(call: Invocation): Promise<void> {
   if (nodes === 0) throw refusal('notUndoable', { command });
   call.note('undoing', { command });
   if (operation !== null) return restoreOperation(call, operation, isOwnWrite);
-  // These were created while History could not be written. Each is deleted only if its czxid and version are unchanged.
+  // These znodes were created without being recorded in History. Each is deleted only if its czxid and version are
+  // unchanged.
   const facts = factsOf(call.session, 'undo', topOf(created.map(({ path }) => path)));
   (await deleteMany(call, facts, created)).check();
 }

@@ -1,4 +1,4 @@
-/** Watches that stay. */
+/** The console commands that add, remove and follow long-lived watches. */
 
 import { onCancel } from '../../../../core/base/signal.ts';
 import type { WatchedEvent, Watcher } from '../../../../core/client/api.ts';
@@ -16,7 +16,7 @@ import { depthBelow } from '../walking.ts';
 import { repeat } from './scripting.ts';
 
 const COUNTED_PATHS_MAX = 10_000;
-/** A node whose children change all the time is listed no more often. */
+/** The delay before `child_watch` lists the children again. It limits the request rate when they change constantly. */
 const RELIST_AFTER_MS = 200;
 const TYPES = [
   ['-c', WatcherType.Children],
@@ -45,7 +45,7 @@ function printWatches(call: Invocation): void {
   state.printWatches = args.text('on|off').toLowerCase() === 'on';
 }
 
-/** A watcher that hears of changes only, and not of its own end. */
+/** Creates a watcher that reports only znode changes, and ignores session events and the removal of the watch. */
 const ofChanges =
   (heard: (path: string, event: WatchedEvent) => void): Watcher =>
   (event) => {
@@ -62,7 +62,9 @@ function printChange(call: Invocation, path: string, { type, zxid }: WatchedEven
   );
 }
 
-/** It may have gone already: with its session, or by `removewatches`. */
+/**
+ * Removes a watch and ignores failures, because the end of the session or `removewatches` may have removed it already.
+ */
 async function unwatch({ client }: Invocation, path: string, watcher: Watcher): Promise<void> {
   await client.removeWatches(path, watcher, WatcherType.Any, { local: true }).catch((error: unknown) => {
     if (!(error instanceof ZooError)) throw error;
@@ -124,7 +126,7 @@ async function watch(call: Invocation): Promise<void> {
   const present = standing.get(root);
   if (present === undefined && action !== 'start') throw new KeeperError(ErrorCode.NoWatcher, root);
   if (present !== undefined && action === 'stats') {
-    // Behind `stats`, the two last words are how often, and the seconds between.
+    // For `watch stats`, the last two arguments are the repeat count and the interval in seconds.
     return repeat(call, args.integer(0, 'debug') ?? 1, 1_000 * (args.integer(0, 'depth') ?? 1), () => {
       for (const path of present.counts.keys().sort())
         call.result([pathPart(path), `: ${present.counts.get(path)}`], { path, count: present.counts.get(path) });

@@ -1,4 +1,4 @@
-/** Creating, changing and deleting one node. */
+/** The console commands that create, change or delete a single znode. */
 
 import { NO_BYTES } from '../../../../core/base/bytes.ts';
 import { decodeTextFile } from '../../../../core/base/text-file.ts';
@@ -27,12 +27,15 @@ import { deleteOne, setValue } from '../writing/one-node.ts';
 import { createdNode, remember } from '../writing/record.ts';
 import { typedAcl } from './acls.ts';
 
-/** The value that a command names: its word, `@file`, or either as base64. Null where there is none. */
+/**
+ * Returns the bytes of the `data` argument, or of the file that it names as `@file`. With `-b`, they are decoded from
+ * base64. Returns null if the argument is missing.
+ */
 export async function typedValue(call: Invocation): Promise<Uint8Array | null> {
   const word = call.args.word('data');
   if (word === undefined) return null;
   const isFile = word.plain && /^@./.test(word.text);
-  // Text may be far longer than what is sent of it.
+  // With `-b` or `--encode`, the input may be much longer than the bytes that are sent.
   const bytesMax = call.session.source.requestBytesMax * (call.args.on('-b', '--encode') ? 16 : 1);
   const data = isFile
     ? await call.host.machine.readFile(call.fileName('data').slice(1), bytesMax)
@@ -58,10 +61,10 @@ export interface NewNode {
   readonly ttlMs?: bigint;
 }
 
-/** What a `create` asks for. */
+/** Parses the arguments of `create`. */
 export async function typedNode(call: Invocation): Promise<NewNode> {
   const { args } = call;
-  // Where zkCli has the ACL, zk_shell says whether the node is ephemeral.
+  // At the position of zkCli's ACL argument, zk_shell has a boolean that makes the znode ephemeral.
   const [, truth] = /^(?:ephemeral=)?(true|false)$/i.exec(args.text('acl')) ?? [];
   const ephemeral = args.on('-e') || truth?.toLowerCase() === 'true';
   const sequential = args.on('-s', 'sequence');
@@ -77,7 +80,7 @@ export async function typedNode(call: Invocation): Promise<NewNode> {
         : [CreateMode.PERSISTENT, CreateMode.PERSISTENT_SEQUENTIAL];
   const acl = args.word('--acl') ?? (truth === undefined ? args.word('acl') : undefined);
   return {
-    // The server adds the number, so that the typed name may be empty.
+    // The server appends the sequence number, so the name that the user typed may be empty.
     path: sequential ? call.target(`${args.text('path')}_`).slice(0, -1) : call.target(),
     data: await typedValue(call),
     mode: container ? CreateMode.CONTAINER : sequential ? numbered : plain,
@@ -98,7 +101,10 @@ function warnIfMoreOpen(call: Invocation, { path, defaultAcl }: NewNode, ancesto
   call.warn('openUnderProtected', { path, parent: visible(ancestor.path) });
 }
 
-/** Warns if a znode gets the open default ACL below a protected one. For commands that do not use `createOne`. */
+/**
+ * Warns if a znode gets the open default ACL below a protected parent. Commands that use `createSingleNode` get this
+ * warning already.
+ */
 export async function warnIfOpenByDefault(call: Invocation, node: NewNode): Promise<void> {
   if (node.defaultAcl === true) warnIfMoreOpen(call, node, await readAncestor(call, node.path));
 }
@@ -113,7 +119,10 @@ async function readAncestor(call: Invocation, path: string): Promise<NearestAnce
   }
 }
 
-/** Chooses the ACL of missing parents, and asks the user if it cannot be inherited or rules out any deletion. */
+/**
+ * Chooses the ACL of missing parents. Asks the user for confirmation if the ACL cannot be inherited or would make
+ * deletion impossible.
+ */
 async function chooseAcls(call: Invocation, { path, acl }: NewNode, ancestor: NearestAncestor): Promise<ChosenAcls> {
   if (ancestor.missing.length === 0) return { acl, parentAcl: acl };
   const identities = identitiesOf(call);
@@ -149,7 +158,7 @@ function shouldRecordInHistory(call: Invocation): boolean {
   return earlier < MAX_RECORDED_SCRIPT_CREATES;
 }
 
-/** Runs `create` so that `undo` can delete what it records, even if it fails halfway. */
+/** Runs `create` with a recorder, so that `undo` can delete the recorded znodes even if `create` fails halfway. */
 async function runUndoably<T>(
   call: Invocation,
   path: string,
@@ -187,7 +196,11 @@ async function runUndoably<T>(
   }
 }
 
-/** @param parents whether to create missing parents, with the ACL that `inheritAcl` gives */
+/**
+ * Creates one znode and prints its path.
+ *
+ * @param parents Whether to create missing parents, with the ACL that `inheritAcl` returns.
+ */
 export async function createOne(call: Invocation, node: NewNode, parents: boolean): Promise<void> {
   const { path, data, mode, ttlMs } = node;
   refuseReadOnly(call.session);
@@ -217,13 +230,13 @@ export async function createOne(call: Invocation, node: NewNode, parents: boolea
   }
 }
 
-/** Sets a value, and creates the node with its parents where it is not there. */
+/** Sets the value of a znode, or creates the znode and its parents if it does not exist. */
 export async function createOrSet(call: Invocation, path: string, data: Uint8Array | null): Promise<void> {
   if (await isThere(call.client, path, call.reading)) return setValue(call, path, data, typedVersion(call));
   return createOne(call, { path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL, defaultAcl: true }, true);
 }
 
-/** Puts new text into the layers that the stored value has. */
+/** Encodes new text with the same layers (compression, base64, character encoding) as the stored value. */
 async function encodeLikeStored(call: Invocation, path: string, input: Uint8Array): Promise<Uint8Array> {
   const { decodeInput, encode } = editableValue((await call.client.getData(path, call.reading)).data, path);
   const decoded = decodeInput(input);

@@ -1,4 +1,4 @@
-/** The handlers of `console.*`. Must hold: a console's session ends with its view, and with its connection. */
+/** The handlers of `console.*`. A console's session is closed when its window or its connection closes. */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
 import type { Params, Result } from '../../../../app/contract/contract.ts';
@@ -26,7 +26,7 @@ interface Panel {
   readonly output: PanelOutput;
   readonly historyRead: Promise<void>;
   running: CancelSource | null;
-  /** Those of the connection that the session has. */
+  /** The connection's credentials that have already been added to the console's session. */
   credentials: readonly Credentials[];
 }
 
@@ -90,13 +90,13 @@ export class Consoles {
     }
   }
 
-  /** What was added in the window holds here too. */
+  /** Adds to the console's session any credentials that the user has since added to the connection. */
   async #shareCredentials(panel: Panel, signal: CancelSignal): Promise<void> {
     const added = this.#parts.connections
       .get(panel.connectionId)
       .added.filter((each) => !panel.credentials.includes(each));
     if (added.length === 0) return;
-    // Why there is no session is for the command to say.
+    // Ignore a failure to open the session here, because the command itself will report it.
     const session = await panel.shell.state.session(signal).catch(() => null);
     if (session?.client.state !== 'connected') return;
     panel.credentials = [...panel.credentials, ...added];

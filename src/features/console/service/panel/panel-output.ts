@@ -1,4 +1,4 @@
-/** What a console prints, on its way to the window: gathered, and bounded however much there is. */
+/** Buffers a console's output and sends it to the renderer in batches of limited size. */
 
 import type { Clock } from '../../../../core/base/clock.ts';
 import { onCancel, type CancelSignal } from '../../../../core/base/signal.ts';
@@ -11,7 +11,7 @@ import type { ConsoleOutput } from '../ports.ts';
 import { textIn, type ConsoleLanguage } from '../texts/texts.ts';
 
 const TELL_EVERY_MS = 60;
-/** Of one line, such as the list of a very wide node. */
+/** Limits a very long line, such as the child list of a znode with many children. */
 const PARTS_MAX = 4_000;
 const CHARACTERS_MAX = 100_000;
 
@@ -96,7 +96,7 @@ export class PanelOutput implements ConsoleOutput {
     this.#cleared = true;
   }
 
-  /** Tells now what has gathered. */
+  /** Sends the buffered output immediately. */
   flush(): void {
     this.#throttle.request();
     this.#throttle.flush();

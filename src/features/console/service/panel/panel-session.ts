@@ -1,4 +1,7 @@
-/** The session of a console in the window: by the connection's way and with its credentials, and every request in its log. */
+/**
+ * Opens the session of a console panel. It uses the connection's route and credentials, and its requests appear in the
+ * connection's request log.
+ */
 
 import { parseConnectString } from '../../../../core/client/connect-string.ts';
 import { formatAddress } from '../../../../core/model/server-names.ts';
@@ -15,7 +18,10 @@ export interface PanelParts extends SessionParts {
   readonly askAdmin: AskServer;
 }
 
-/** @param hosts some of the connection's servers; null: all @throws ConsoleError for others */
+/**
+ * @param hosts A subset of the connection's servers, or null for all of them.
+ * @throws ConsoleError if `hosts` names a server outside the connection.
+ */
 export async function openPanelSession(
   parts: PanelParts,
   connection: OpenConnection,
@@ -42,7 +48,7 @@ export async function openPanelSession(
     profileId: connection.profile.id,
     source: ownSource(client, source),
     close: () => source.close(client),
-    // As they are saved now: a connection may be made read-only while it is open.
+    // These getters read the current profile, because a connection can be made read-only while it is open.
     get name() {
       return connection.profile.name;
     },

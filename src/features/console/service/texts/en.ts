@@ -1,4 +1,4 @@
-/** The console's messages and help. */
+/** The console's messages and help texts, in English. */
 
 import { CAUTION_ENGLISH } from '../../../../core/model/caution-words.ts';
 import { ENGLISH_SAFETY } from './en-safety.ts';
@@ -7,7 +7,7 @@ import { UNDO_ENGLISH } from './undo-en.ts';
 export const ENGLISH = {
   ...ENGLISH_SAFETY,
   ...UNDO_ENGLISH,
-  // Answers of servers begin with zkCli's words, which people search for.
+  // Messages for server errors start with zkCli's wording, because users search the web for it.
   NoNode: 'Node does not exist: {path}',
   NodeExists: 'Node already exists: {path}',
   NotEmpty: 'Node not empty: {path} ("deleteall" takes its children too)',

@@ -1,4 +1,7 @@
-/** What the console says, in the window's languages. Results keep zkCli's form in all of them, since scripts read them. */
+/**
+ * Translates the console's messages into the UI languages. Command results are not translated: they keep zkCli's
+ * format, because scripts parse them.
+ */
 
 import { visible } from '../../../../core/model/visible-text.ts';
 import { ENGLISH } from './en.ts';
@@ -10,7 +13,10 @@ export type TextValues = Readonly<Record<string, string | number>>;
 
 export const isTextKey = (key: string): key is TextKey => Object.hasOwn(ENGLISH, key);
 
-/** `{name}` is a value; `{name:node}` a count with its noun, which takes an s unless it is one. */
+/**
+ * Returns a message with its placeholders filled in. `{name}` inserts a value, and `{name:node}` inserts a count
+ * followed by the noun, which is plural unless the count is 1.
+ */
 export function textIn(language: ConsoleLanguage, key: TextKey, values: TextValues = {}): string {
   return (language === 'en' ? ENGLISH : CHINESE)[key].replace(
     /\{(\w+)(?::([\w ]+))?\}/g,

@@ -1,4 +1,4 @@
-/** What stands before every write of the console. */
+/** The checks and the confirmation prompt that precede every write from the console. */
 
 import { isTyped } from '../../../../core/model/visible-text.ts';
 import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
@@ -7,35 +7,37 @@ import type { Invocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 
 /**
- * - harmless: nothing is lost, and nobody is asked
- * - one: a person is asked on production
- * - risky: a person is always asked; a script goes on
- * - many: a person is asked, and a script needs `--yes`
+ * Decides when a write needs confirmation.
+ * - harmless: never, because nothing is lost.
+ * - one: only in interactive use on production.
+ * - risky: always in interactive use; a script continues.
+ * - many: always in interactive use; a script needs `--yes`.
  */
 export type Weight = 'harmless' | 'one' | 'risky' | 'many';
 
 interface Proposal {
   readonly weight: Weight;
-  /** One sentence on what is about to be done. */
+  /** One sentence that describes the write to the user. */
   readonly what: string;
-  /** Prints the details, where anybody will look at them. */
+  /** Prints the details of the write. It is not called if the write proceeds without confirmation. */
   readonly preview?: () => void;
-  /** What has to be typed on production in place of a yes. */
+  /** The text that the user must type instead of "yes" on production. */
   readonly name?: string;
-  /** Of another ensemble than the console's. */
+  /** The session to write to, if it is not the console's own. */
   readonly session?: ConsoleSession;
 }
 
-/** @throws ConsoleError */
+/** @throws ConsoleError if the session is read-only. */
 export function refuseReadOnly({ readOnly, name }: ConsoleSession): void {
   if (readOnly) throw refusal('readOnly', { name });
 }
 
 /**
- * Returns only when the write may be sent.
+ * Asks the user for confirmation if it is required, and returns only if the write may be sent.
  *
- * @returns whether a person has seen it
- * @throws ConsoleError: read-only, declined, nobody to ask, or a dry run; CancelledError
+ * @returns Whether the user saw and confirmed the write.
+ * @throws ConsoleError if the session is read-only, the user declines or cannot be prompted, or this is a dry run. Also
+ *   CancelledError.
  */
 export async function consent(
   call: Invocation,
@@ -67,7 +69,7 @@ export async function consent(
   const answer = (await output.ask(question, signal))?.trim() ?? '';
   throwIfCancelled(signal);
   if (byName ? !isTyped(answer, name) : !/^(?:y|yes|是)$/i.test(answer)) throw refusal('declined');
-  // It may have been made read-only while the question stood.
+  // The connection may have been made read-only while the prompt was open.
   refuseReadOnly(session);
   call.state.writeStarted = true;
   return true;

@@ -1,4 +1,7 @@
-/** Work on subtrees, by the window's own engines: previewed, kept in History, and cancelled to a known state. */
+/**
+ * Runs the console's subtree operations with the same engines as the UI, so that they are previewed, recorded in
+ * History, and leave a known state when cancelled.
+ */
 
 import { onCancel } from '../../../../core/base/signal.ts';
 import { cautionWords } from '../../../../core/model/caution-words.ts';
@@ -18,15 +21,15 @@ import type { ConsoleSession } from '../ports.ts';
 import { consent, refuseReadOnly, type Weight } from './consent.ts';
 import { factsOf, remember, sayUndo } from './record.ts';
 
-/** Of a preview, and of what went wrong. */
+/** The number of paths that are printed in a preview or in a list of failures. */
 const NAMED_MAX = 10;
-/** The most znodes that a deletion holds in memory. */
+/** The maximum number of znodes that one deletion holds in memory. */
 export const PLANNED_MAX = 500_000;
 const SIGNS = { create: ['added', '+ '], change: ['note', '~ '], remove: ['removed', '- '] } as const;
-/** Left out by a rule, with nothing wrong. */
+/** The reasons for skipping a znode that do not count as failures. */
 const BY_RULE = new Set(['ephemeral', 'system', 'vanished', 'exists']);
 
-/** The first of many paths. */
+/** Prints the first MAX_LISTED_PATHS paths, followed by the number of remaining ones. */
 export function printSome(
   call: Invocation,
   items: readonly { readonly path: string; readonly action: keyof typeof SIGNS }[],
@@ -42,13 +45,17 @@ export type JobListeners = Pick<JobDeps, 'clock' | 'tools' | 'onItems' | 'onProg
 interface Ran {
   readonly counts: JobCounts;
   readonly warnings: readonly JobWarning[];
-  /** Says what is to be known although nothing failed. */
+  /** Prints the job's notices, which are worth knowing even though nothing failed. */
   readonly warn: () => void;
-  /** Throws unless it did all that it could. */
+  /** Throws if the job was cancelled, failed, or skipped a znode for an unexpected reason. */
   readonly check: () => void;
 }
 
-/** Runs a job, and names the first nodes that it left. @param root what its items are relative to */
+/**
+ * Runs a job and prints the first znodes that were skipped or failed.
+ *
+ * @param root The path that the paths of the job's results are relative to.
+ */
 export async function runJob(
   call: Invocation,
   root: string,
@@ -96,7 +103,7 @@ function printWarnings(call: Invocation, warnings: readonly JobWarning[]): void 
   }
 }
 
-/** For `runJob`. */
+/** Returns a function that creates the job for `runConsoleJob`. */
 export const jobFor =
   (work: Work, dryRun = false, before: BeforeSink | null = null) =>
   (listeners: JobListeners): Job =>
@@ -106,7 +113,7 @@ export const jobFor =
       { ...listeners, log: null, before },
     );
 
-/** The session as an end of a job, with the credentials that were added to it. */
+/** Returns a subtree of the session as the source or target of a job, including the identities added with `addauth`. */
 export const liveSide = (call: Invocation, path: string, session = call.session): LiveSide => ({
   kind: 'live',
   path,
@@ -118,7 +125,7 @@ export const liveSide = (call: Invocation, path: string, session = call.session)
 
 interface Reviewed {
   readonly work: Extract<Work, { kind: 'write' | 'move' | 'setAcl' }>;
-  /** Of the side that is written. */
+  /** The session that the job writes to. Defaults to the console's session. */
   readonly session?: ConsoleSession;
   readonly weight?: Weight;
   readonly nodesMax?: number | undefined;
@@ -129,7 +136,7 @@ function findSourceRoot(work: Reviewed['work']): string {
   return side.kind === 'live' ? side.path : absolutePath('/', side.below);
 }
 
-/** Shows what a job would do, asks, and runs it. */
+/** Previews a job with a dry run, asks for confirmation, and then runs it. */
 export async function runReviewed(
   call: Invocation,
   { work, session = call.session, weight = 'many', nodesMax = 0 }: Reviewed,
@@ -146,7 +153,8 @@ export async function runReviewed(
     )
       sample.push({ path, action });
   });
-  // Its copy would lack those who may change it, so that nobody could fill or mend it.
+  // A copy with a masked ACL would lock out the users who may change it, so that it could be neither filled nor
+  // repaired.
   if (masked[0] !== undefined) throw refusal('aclNotCopied', { path: masked[0] });
   preview.check();
   preview.warn();
@@ -191,7 +199,7 @@ interface Deleted {
   readonly check: () => void;
 }
 
-/** Deletes these nodes, each at the version that was seen, and says what came of it. */
+/** Deletes the planned znodes, each only at its planned version, and prints the result. */
 export async function deleteMany(
   call: Invocation,
   facts: OperationFacts,

@@ -1,4 +1,7 @@
-/** One node overwritten or deleted. Must hold: what somebody wrote since the value was shown is not lost unasked. */
+/**
+ * Overwrites or deletes a single znode. If another client has written it since the console printed its value, that
+ * write is never lost without confirmation.
+ */
 
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { isAnswer, KeeperError } from '../../../../core/model/errors.ts';
@@ -17,7 +20,7 @@ import { readImage, sendSingleWrite, warnIfNotUndoable } from './recorded-writes
 const DIFFERENCE_LINES_MAX = 20;
 const DIFFERENCE_LINE_MAX = 300;
 
-/** Prints the lines that go, and those that come. */
+/** Prints the removed lines, followed by the added lines. */
 export function printDifference(call: Invocation, before: readonly string[], after: readonly string[]): void {
   const changed = changedLines(before, after);
   for (const [kind, sign, lines, places] of [
@@ -36,13 +39,20 @@ interface Overwrite {
   readonly path: string;
   readonly image: BeforeImage;
   readonly data: Uint8Array | null;
-  /** As it was typed; left out: the one that was shown, else any. */
+  /**
+   * The version that the user specified. If undefined, the version that was last shown is used, or any version if none
+   * was shown.
+   */
   readonly version: number | undefined;
   readonly weight: Weight;
   readonly what: TextKey;
 }
 
-/** Asks where that is due. @returns the version to be sent */
+/**
+ * Asks the user for confirmation if it is required.
+ *
+ * @returns The expected version to send with the request.
+ */
 async function agreedVersion(
   call: Invocation,
   { path, image, data, version, weight, what }: Overwrite,
@@ -65,7 +75,11 @@ async function agreedVersion(
   return version ?? (shown || seen !== undefined ? now?.version : undefined) ?? -1;
 }
 
-/** Sets a value. @param version as it was typed, or as the value was read that this one is made from */
+/**
+ * Sets the value of a znode.
+ *
+ * @param version The version that the user specified, or the version of the value from which `data` was derived.
+ */
 export async function setValue(
   call: Invocation,
   path: string,
@@ -92,7 +106,7 @@ export async function setValue(
   if (call.output.canAsk && !isPlaceholder(image)) call.note('written', { version: String(stat.version) });
 }
 
-/** Deletes a node that has no children. */
+/** Deletes a znode that has no children. */
 export async function deleteOne(call: Invocation, path: string, version: number | undefined): Promise<void> {
   const image = await readImage(call, path, 'delete');
   const sent = await agreedVersion(call, { path, image, data: null, version, weight: 'one', what: 'willDelete' });

@@ -1,4 +1,4 @@
-/** Writes, kept in History before and remembered for `undo` after. */
+/** Tracks the console's writes, so that `undo` can find the most recent one. */
 
 import { visible } from '../../../../core/model/visible-text.ts';
 import type { OperationFacts } from '../../../../app/service/history/journal.ts';
@@ -8,10 +8,10 @@ import type { ConsoleSession } from '../ports.ts';
 import type { OwnWrite } from '../shell-state.ts';
 
 const OWN_WRITES_MAX = 100;
-/** So many characters of an operation's id name it. */
+/** The number of leading characters of an operation id that the console shows and accepts. */
 export const UNDO_ID_LENGTH = 8;
 
-/** A node that was just made, as it may be deleted again. */
+/** Describes a newly created znode in the form that is needed to delete it again. */
 export const createdNode = (path: string, czxid: bigint | null = null): PlannedNode => ({
   path,
   version: 0,
@@ -26,7 +26,10 @@ export const factsOf = (
   path: string,
 ): OperationFacts => ({ ensemble: name, profileId, kind, path });
 
-/** Makes a write the one that `undo` takes back next; also one of which nothing can be, so that no older one is taken for it. */
+/**
+ * Makes a write the next one that `undo` reverts. A write that cannot be undone is pushed too, so that `undo` does not
+ * revert an older one by mistake.
+ */
 export function remember(
   call: Invocation,
   path: string,
@@ -37,7 +40,10 @@ export function remember(
     writes.shift();
 }
 
-/** Says how a write on many nodes is taken back: in a script by its id, since the next call is another console. */
+/**
+ * Prints how to undo a write of many znodes. A script is given the operation id, because its next call runs in a new
+ * console.
+ */
 export function sayUndo(call: Invocation): void {
   const id = call.state.writes.at(-1)?.operationId?.slice(0, UNDO_ID_LENGTH);
   if (call.output.canAsk || id !== undefined)

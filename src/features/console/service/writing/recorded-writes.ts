@@ -19,14 +19,22 @@ const ANY_VERSION = -1;
 /** After this many conflicts the write is sent without a version, as zkCli sends it. */
 const CONFLICTS_MAX = 5;
 
-/** Reads a znode's before-image, which is a placeholder if it cannot be read. @throws KeeperError NoNode */
+/**
+ * Reads a znode's before-image, or returns a placeholder if the znode is unreadable.
+ *
+ * @throws KeeperError (NoNode) if the znode does not exist.
+ */
 export async function readImage(call: Invocation, path: string, action: BeforeImage['action']): Promise<BeforeImage> {
   const image = await imageOrPlaceholder(call.client, path, action, call.signal);
   if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
   return image;
 }
 
-/** Warns about each znode that undo could not restore. @returns the weight for `consent`, raised if there is one */
+/**
+ * Warns about each znode that undo could not restore.
+ *
+ * @returns The risk level for `confirmWrite`: `risky` if there was a warning, otherwise `weight`.
+ */
 export function warnIfNotUndoable(call: Invocation, images: readonly BeforeImage[], weight: Weight): Weight {
   let result = weight;
   for (const image of images) {
@@ -43,11 +51,15 @@ interface SingleWrite {
   readonly image: BeforeImage;
   /** The digest of the data or ACL that is written. */
   readonly after: string | null;
-  /** The version that the user named or saw, or -1. */
+  /** The version that the user specified or saw, or -1 for any version. */
   readonly version: number;
 }
 
-/** Sets the data or ACL of one znode, or deletes it. @param write sends the request with the given version */
+/**
+ * Sets the data or ACL of one znode, or deletes it.
+ *
+ * @param write Sends the request with the given expected version.
+ */
 export async function sendSingleWrite<T>(
   call: Invocation,
   { image: first, after, version }: SingleWrite,
@@ -82,11 +94,15 @@ export async function sendSingleWrite<T>(
 
 interface TransactionRequest extends Pick<OperationFacts, 'kind' | 'path'> {
   readonly ops: readonly MultiOp[];
-  /** Describes the transaction for the confirmation. */
+  /** Describes the transaction in the confirmation prompt. */
   readonly what: string;
 }
 
-/** Asks for confirmation where that is required, and sends a transaction. @returns the paths that it created */
+/**
+ * Asks for confirmation if it is required, and sends a transaction.
+ *
+ * @returns The paths of the created znodes.
+ */
 export async function sendTransaction(call: Invocation, request: TransactionRequest): Promise<string[]> {
   const { kind, path, ops, what } = request;
   const deps = { journal: call.host.journal, tools: call.host.tools, client: call.client, signal: call.signal };

@@ -29,7 +29,11 @@ export class UndoResults implements UndoObserver {
     this.#createdActions.push(outcome.action);
   }
 
-  /** The first object lists everything that was not restored. @param counts those of the whole job */
+  /**
+   * Returns the JSON results. The first object lists everything that was not restored.
+   *
+   * @param counts The counts of the whole undo job.
+   */
   toObjects(path: string, counts: JobCounts, notRestored: readonly NotRestored[]): Fields[] {
     const details = notRestored.length > 0 ? { notRestored } : {};
     const created = this.#createdPaths;

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The line under the title of Locks and of Services: where it comes from, what it cost, what was left out, and the way further. */
+/**
+ * The status line below the title of the Locks and Services views. It shows which paths were scanned, the number of
+ * requests, what was skipped, and a link to scan more paths.
+ */
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
@@ -7,7 +10,7 @@ import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../../app/view/stores/connections.ts';
 import { useCoordinationStore } from '../store.ts';
 
-/** More paths than these are told by their number of requests alone. */
+/** Longer lists of scanned paths are cut off with an ellipsis. */
 const PLACES_SHOWN = 4;
 
 const { connectionId } = defineProps<{ connectionId: string }>();

@@ -25,7 +25,7 @@ interface Link {
   readonly path: string;
   readonly next: string;
 }
-/** The holder of each lock waits for the next one of the ring. */
+/** The deadlock cycle. The holder of each lock waits for the next lock in the list. */
 const ring = computed(() =>
   finding.paths.flatMap((path, at): Link[] => {
     const next = finding.paths[(at + 1) % finding.paths.length] ?? path;

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What is odd about locks or services, the worst first; each leads to what it is about. */
+/**
+ * Lists the problems found in locks or services, most severe first. Each row links to the affected lock, service or
+ * znode.
+ */
 import { ref } from 'vue';
 import { allowsDestructiveAdvice } from '../../../../core/model/confidence.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
@@ -8,7 +11,7 @@ import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
 import FindingRow from '../../../../app/view/components/patterns/FindingRow.vue';
 import { useFindingText } from './use-finding-text.ts';
 
-/** More at first would push the table off the screen. */
+/** More rows would push the table off the screen. */
 const SHOWN_FIRST = 5;
 const SHOWN_MORE = 50;
 

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One lock beside the table: its queue as it is now, how it usually is, and what can be done, with what follows. */
+/**
+ * The side panel for one lock. It shows the current wait queue, the typical hold time, and the available actions with
+ * their consequences.
+ */
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
@@ -20,7 +23,7 @@ import QueueList from './QueueList.vue';
 
 const { connectionId, listed, places, nowMs } = defineProps<{
   connectionId: string;
-  /** As the table has it, with the first of those who wait. */
+  /** The lock as the table lists it, with only the first few waiters. */
   listed: Coordination;
   places: readonly string[];
   nowMs: number;

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Who holds what, and who waits: findings first, then a table of locks, elections, queues and groups, one with its queue beside it. */
+/**
+ * The Locks view. It shows the problems found, then a table of locks, elections, queues and groups with their holders
+ * and waiters. A side panel shows the wait queue of the selected row.
+ */
 import { computed, ref } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { parentPath } from '../../../../core/model/zpath.ts';
@@ -40,7 +43,7 @@ const nowMs = useSourceTime(connectionId);
 
 const typed = ref<string>('');
 const selected = ref<string | null>(null);
-/** The locks of a deadlock that is shown. */
+/** The lock paths of the selected deadlock. */
 const ringPaths = ref<readonly string[]>([]);
 const searching = ref<boolean>(false);
 
@@ -49,7 +52,7 @@ const places = computed(() => facts.value.report?.places ?? []);
 const findings = computed(() => (facts.value.report === null ? [] : findingsOf(facts.value.report, false)));
 const all = computed(() => (facts.value.report?.found ?? []).filter((one) => groupOf(one) !== null));
 const rows = computed(() => inUrgency(matching(all.value, typed.value), findings.value, facts.value.report?.atMs ?? 0));
-/** Gone with the deadlock itself. */
+/** The selected deadlock. It becomes undefined when the deadlock ends, which closes the side panel. */
 const ring = computed(() =>
   findings.value.find(({ code, paths }) => code === 'deadlock' && paths.some((path) => ringPaths.value.includes(path))),
 );
@@ -156,7 +159,7 @@ function choose(path: string | null): void {
   ringPaths.value = [];
   selected.value = path;
 }
-/** To the lock that a finding is about, or to its node where it is none of the table. */
+/** Selects the lock that a finding refers to. If the table has no such lock, opens the znode instead. */
 function show(finding: Finding): void {
   const about = all.value.find((one) => concerns(finding, one));
   if (finding.code !== 'deadlock') choose(about?.path ?? null);

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One lock as a line of people: who has it on top, then those who wait, in their order. */
+/** Shows the queue of one lock: the holders first, then the waiters in order. */
 import { Lock } from '@lucide/vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { formatId } from '../../../../core/model/zxid.ts';
@@ -15,7 +15,7 @@ const { span } = useFormat();
 
 const since = ({ sinceMs }: Participant): string => (sinceMs === null ? t('common.unknown') : span(nowMs - sinceMs));
 const left = ({ expiresAtMs }: Participant): string | null => (expiresAtMs === null ? null : span(expiresAtMs - nowMs));
-/** What stands under a name. */
+/** Returns the line that is shown below a participant's name. */
 const whereOf = ({ address, session }: Participant): string =>
   [address, session === null ? null : formatId(session)].filter((part) => part !== null).join(' · ');
 

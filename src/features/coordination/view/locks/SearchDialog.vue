@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Before everything below a path is gone through: which path, how many nodes that are, and how fast. */
+/** Prompts for the path and the rate limit of a subtree scan, and shows how many znodes the scan will visit. */
 import { computed, ref, watch } from 'vue';
 import { readVisible } from '../../../../core/model/visible-text.ts';
 import { pathProblem } from '../../../../core/model/zpath.ts';
@@ -21,7 +21,7 @@ const typed = ref<string>('/');
 const rate = ref<string>('');
 const path = computed(() => readVisible(typed.value.trim()));
 const isPath = computed(() => pathProblem(path.value) === null);
-/** Undefined while it is asked. */
+/** The number of znodes in the subtree. It is undefined while loading, and null if the count is not available. */
 const nodes = ref<number | null | undefined>(undefined);
 const cost = computed(() =>
   nodes.value === undefined

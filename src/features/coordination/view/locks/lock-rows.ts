@@ -1,4 +1,4 @@
-/** What the views of locks and services make of a report: names, groups, filters. Pure. */
+/** Pure helpers that name, group, filter and sort the recipes for the Locks and Services views. */
 
 import { allowsDestructiveAdvice } from '../../../../core/model/confidence.ts';
 import { isWithin, nodeName } from '../../../../core/model/zpath.ts';
@@ -22,22 +22,25 @@ const GROUPS: Readonly<Record<Coordination['kind'], LockGroup | null>> = {
 
 export const groupOf = ({ kind }: Coordination): LockGroup | null => GROUPS[kind];
 
-/** Whether "Break the lock…" may be offered. For a product's znodes, only its lens recommends changes. */
+/**
+ * Whether the UI may offer to break the lock. For znodes of a detected application, only that application's lens
+ * recommends changes.
+ */
 export const isBreakable = (one: Coordination): boolean =>
   (groupOf(one) === 'locks' || groupOf(one) === 'elections') &&
   one.holders.length > 0 &&
   one.product === null &&
   allowsDestructiveAdvice(one.confidence);
 
-/** Who somebody is, by the best name that is known. */
+/** Returns the best available name for a participant: its client name, address, session ID or znode name. */
 export const nameOf = ({ who, address, session, node }: Participant): string =>
   who ?? address ?? (session === null ? nodeName(node) : `0x${BigInt.asUintN(64, session).toString(16)}`);
 
-/** The machine of a client: its address without the port. */
+/** Returns a participant's address without the port. */
 export const machineOf = ({ address }: Participant): string =>
   address?.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1') ?? '';
 
-/** A lock as people call it: its path below the folder of locks. */
+/** Returns a lock's path relative to the nearest scanned ancestor, or else its znode name. */
 export function lockName(path: string, places: readonly string[]): string {
   const place = places
     .filter((each) => each !== path && each !== '/' && isWithin(path, each))
@@ -45,15 +48,14 @@ export function lockName(path: string, places: readonly string[]): string {
   return place === undefined ? nodeName(path) : path.slice(place.length + 1);
 }
 
-/** The longest wait there: the first in the line came first. */
+/** Returns the wait time of the first waiter, who has waited longest, or -1 if it is unknown. */
 export const longestWaitMs = ({ waiting }: Coordination, nowMs: number): number =>
   waiting[0]?.sinceMs == null ? -1 : nowMs - waiting[0].sinceMs;
 
-/** Whether a finding is about it. */
 export const concerns = ({ subject, facts, paths }: Finding, { path }: Coordination): boolean =>
   (subject.kind === 'node' && subject.path === path) || facts['path'] === path || paths.includes(path);
 
-/** Those whose path, clients or machines hold a text. */
+/** Returns the recipes whose path, client names, addresses or instance metadata contain the filter text. */
 export function matching(found: readonly Coordination[], typed: string): readonly Coordination[] {
   const wanted = typed.trim().toLowerCase();
   if (wanted === '') return found;
@@ -69,7 +71,7 @@ export function matching(found: readonly Coordination[], typed: string): readonl
   );
 }
 
-/** What is wrong first, then the longest wait, in the groups' own order. */
+/** Sorts by table group. Within a group, recipes with errors come first, and the rest are sorted by longest wait. */
 export function inUrgency(
   found: readonly Coordination[],
   findings: readonly Finding[],
@@ -85,7 +87,7 @@ export function inUrgency(
   );
 }
 
-/** Findings about locks, or about services: each view has its own. */
+/** Returns either the findings about services, for the Services view, or all other findings, for the Locks view. */
 export function findingsOf({ found, findings }: CoordinationReport, ofServices: boolean): readonly Finding[] {
   const services = found.filter(({ kind }) => kind === 'service');
   return findings.filter((each) => services.some((one) => concerns(each, one)) === ofServices);

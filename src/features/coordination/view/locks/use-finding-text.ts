@@ -1,4 +1,4 @@
-/** Findings about locks and services in words. */
+/** Formats findings about locks and services for display. */
 
 import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
@@ -11,7 +11,7 @@ export interface FindingWords {
   readonly text: string;
 }
 
-/** @returns what a finding says now: ends are counted down */
+/** Returns a function that formats a finding. The time left until a session expires is computed from `nowMs`. */
 export function useFindingText(): (finding: Finding, places: readonly string[], nowMs: number) => FindingWords {
   const { any, t, count } = useText();
   const { span } = useFormat();

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Names that stand for addresses, and sequences that hand out numbers. A row opens its node. */
+/**
+ * Shows name tables, which map names to addresses, and sequences, which generate unique numbers. Clicking a row opens
+ * its znode.
+ */
 import { computed } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { nodeName, parentPath } from '../../../../core/model/zpath.ts';

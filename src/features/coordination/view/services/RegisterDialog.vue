@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Registers an instance that does not do so itself. The node is shown before it is written. */
+/** Manually registers a service instance that does not register itself. The znode is previewed before it is created. */
 import { computed, ref, shallowRef } from 'vue';
 import type { Failure } from '../../../../app/contract/shapes.ts';
 import { readVisible, visible } from '../../../../core/model/visible-text.ts';
@@ -25,7 +25,7 @@ import { newInstance } from './new-instance.ts';
 const { connectionId, services, first } = defineProps<{
   connectionId: string;
   services: readonly Coordination[];
-  /** The folder to begin with. */
+  /** The initial value of the service path field. */
   first: string;
 }>();
 const emit = defineEmits<{ close: []; registered: [path: string] }>();

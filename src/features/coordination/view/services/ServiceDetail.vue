@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** One instance of a service: whether it lives, what it says of itself, and taking it out. */
+/**
+ * The side panel for one service instance. It shows the instance's state and metadata, and lets the user deregister it.
+ */
 import { computed, ref, watch } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { formatId } from '../../../../core/model/zxid.ts';

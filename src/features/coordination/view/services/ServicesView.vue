@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Which services are offered, by which instances, and whether those live. */
+/** The Services view. It lists the registered services, their instances, and whether each instance is connected. */
 import { computed, ref } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
@@ -98,7 +98,7 @@ const columns = computed((): Column<InstanceRow>[] => [
   },
   { key: 'state', label: t('coordination.services.column.state'), width: 'minmax(100px, 1fr)' },
 ]);
-/** Without those that no instance has anything for. */
+/** Hides the columns that are empty in every row. */
 const toldColumns = computed(() =>
   columns.value.filter(({ text }) => text === undefined || rows.value.some((row) => text(row) !== '')),
 );
@@ -117,7 +117,7 @@ function describeApplications({ applications, instances }: NonNullable<InstanceR
   });
 }
 
-/** To the instance that a finding is about, else to its node. */
+/** Selects the instance that a finding refers to. If there is none, opens the finding's znode. */
 function show({ subject, paths: [first] }: Finding): void {
   if (first !== undefined) {
     typed.value = '';

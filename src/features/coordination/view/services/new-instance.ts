@@ -1,12 +1,15 @@
-/** The node that registers an instance by hand, as Curator (JsonInstanceSerializer) or Dubbo (ZookeeperRegistry) reads it. Pure. */
+/**
+ * Builds the znode that registers a service instance manually, in the format that Curator (JsonInstanceSerializer) or
+ * Dubbo (ZookeeperRegistry) reads.
+ */
 
 import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
 
 export interface InstanceForm {
   readonly folder: string;
-  /** `host:port`; for Dubbo a provider's URL. */
+  /** The instance's `host:port`, or the provider URL for Dubbo. */
   readonly address: string;
-  /** It stays when this session ends. */
+  /** Whether the znode is persistent, and so remains after this session ends. */
   readonly lasting: boolean;
 }
 
@@ -19,7 +22,12 @@ export interface NewInstance {
 const ADDRESS = /^(?:(\w+):\/\/)?([\w.-]+|\[[\da-f:.]+\]):(\d{1,5})(\/[\w.$/-]*)?(?:\?([!-~]*))?$/i;
 const PORT_MAX = 65_535;
 
-/** @param nowMs wall clock @returns null where the address is none */
+/**
+ * Builds the path and the value of the registration znode.
+ *
+ * @param nowMs The wall-clock time of the registration.
+ * @returns Null if the address is invalid.
+ */
 export function newInstance({ folder, address, lasting }: InstanceForm, nowMs: number): NewInstance | null {
   const [, scheme, host, digits, behind, query] = ADDRESS.exec(address.trim()) ?? [];
   const port = Number(digits);
@@ -31,7 +39,7 @@ export function newInstance({ folder, address, lasting }: InstanceForm, nowMs: n
     return { madeBy: 'Dubbo', path: joinPath(above, `providers/${encodeURIComponent(url)}`), value: '' };
   }
   if (behind !== undefined || query !== undefined) return null;
-  // Named by its address, so that the server refuses it a second time.
+  // The znode is named after the address, so that the server rejects a duplicate registration.
   const id = `${host}:${port}`;
   const fields = {
     name: nodeName(folder),

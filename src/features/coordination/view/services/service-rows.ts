@@ -1,11 +1,11 @@
-/** What the view of services makes of them: one row for each instance, and what each says. Pure. */
+/** Pure helpers that build the rows of the Services view, one for each instance. */
 
 import { nodeName } from '../../../../core/model/zpath.ts';
 import type { Coordination, Participant } from '../store.ts';
 
 export interface InstanceRow {
   readonly service: Coordination;
-  /** One that offers it, or calls it. Null: nobody offers it. */
+  /** A provider or a consumer of the service. It is null in the placeholder row of a service without providers. */
   readonly instance: Participant | null;
 }
 
@@ -20,10 +20,12 @@ export const instanceRows = (services: readonly Coordination[]): readonly Instan
 export const isConsumer = ({ service, instance }: InstanceRow): boolean =>
   instance !== null && service.waiting.includes(instance);
 
-/** The name of its folder; Dubbo's `providers` and Kafka's `ids` have theirs one above. */
+/**
+ * Returns the name of the service's znode. For Dubbo's `providers` and Kafka's `ids`, returns the name of the parent.
+ */
 export const serviceName = ({ path }: Coordination): string => nodeName(path.replace(/(?<=.)\/(?:providers|ids)$/, ''));
 
-/** What each is called in one table: by its path where two have one name. */
+/** Returns the display name of each service. Services that have the same name are shown by their full path. */
 export function serviceNames(services: readonly Coordination[]): ReadonlyMap<Coordination, string> {
   const times = new Map<string, number>();
   for (const name of services.map(serviceName)) times.set(name, (times.get(name) ?? 0) + 1);
@@ -35,7 +37,7 @@ const said = ({ instance }: Participant, wanted: string): string | undefined =>
 const DUBBO_WEIGHT = 100;
 const DUBBO_WARMUP_MS = 600_000;
 
-/** The rule that a provider of Dubbo's proposes to its consumers. */
+/** Returns the load-balancing rule that a Dubbo provider suggests to its consumers. */
 export const balancingOf = (one: Participant): string => said(one, 'loadbalance') ?? 'random';
 
 /** A provider's weight grows linearly during its warm-up (AbstractLoadBalance.getWeight). */
@@ -47,8 +49,9 @@ function getDubboWeight(provider: Participant, nowMs: number): number {
 }
 
 /**
- * The expected share of the calls, from 0 to 1, for clients that keep their library's default: round robin with Curator
- * and Spring Cloud, and by weight among Dubbo's providers of one version, group and tag. Null if the znodes do not show it.
+ * Estimates the fraction of calls, from 0 to 1, that an instance receives if the clients use their library's defaults.
+ * Curator and Spring Cloud use round robin. Dubbo balances by weight among providers with the same version, group and
+ * tag. Returns null if the znodes do not contain enough information.
  */
 export function shareOf(service: Coordination, one: Participant, nowMs: number): number | null {
   const { madeBy, holders, holdersTotal, dubbo } = service;

@@ -1,4 +1,7 @@
-/** Checks the logs as FileTxnLog.FileTxnIterator reads them. It selects them by name, whatever they contain. */
+/**
+ * Checks the logs the way FileTxnLog.FileTxnIterator reads them. That class selects logs by file name, regardless of
+ * their content.
+ */
 
 import { viewOf } from '../../../../core/base/bytes.ts';
 import type { Inspection } from '../../contract.ts';
@@ -25,7 +28,10 @@ interface LogReport {
 const ENTRY_MARK = 0x42;
 const DAY_MS = 86_400_000;
 
-/** The last log whose name is at or before the snapshot, and all later ones. */
+/**
+ * Returns the logs that a server would read: the last one whose name is at or before the snapshot's zxid, and all later
+ * ones.
+ */
 function selectLogsRead(all: readonly IndexedLog[], baseZxid: bigint): IndexedLog[] {
   const named = all.flatMap((log) => {
     const zxid = parseServerName(log.file.name, 'log');
@@ -37,8 +43,8 @@ function selectLogsRead(all: readonly IndexedLog[], baseZxid: bigint): IndexedLo
 }
 
 /**
- * What a server does at a damaged entry (Util.readTxnBytes): it fails on a wrong checksum or an impossible length, but
- * takes a length of 0, a missing end mark or the end of the file for the end of the log.
+ * Predicts how a server handles a damaged entry (Util.readTxnBytes). It fails on a wrong checksum or an impossible
+ * length. It treats a length of 0, a missing end mark or the end of the file as the end of the log.
  */
 async function predictReaction(file: DataFile, { offset }: Damage): Promise<'fails' | 'mayFail' | 'stopsReading'> {
   const head = await readRange(file, offset, Math.min(file.bytes, offset + ENTRY_OVERHEAD_BYTES - 1));
@@ -65,7 +71,7 @@ async function judgeDamage(
     return createProblem(isTorn ? 'logTornRejected' : 'logDamaged', { ...fields, fatal: true, confidence });
   }
   if (isTorn) return createProblem('logTorn', { ...fields, confidence: 'inferred' });
-  // What a server misses behind the damage does not matter if the snapshot has it.
+  // Transactions lost after the damage do not matter if the snapshot already contains them.
   const isCovered = dir.logs.some(
     ({ zxid, hasTransactions }) => hasTransactions && zxid > log.zxid && zxid <= baseZxid + 1n,
   );
@@ -78,7 +84,7 @@ async function judgeDamage(
   });
 }
 
-/** Problems that arise where a server, going by names, reads other logs than Zooscope does. */
+/** Finds the problems that arise because a server selects logs by name, while Zooscope selects them by content. */
 function judgeName(
   { dir, baseZxid }: CheckContext,
   log: IndexedLog,
@@ -127,7 +133,7 @@ async function checkLog(context: CheckContext, log: IndexedLog, read: readonly I
     report.problems.push(createProblem('checkEntry', { fatal: true, file: name, detail: formatId(checkZxid) }));
 }
 
-/** A log of another ensemble that overlaps none of ours shows at most by its dates. */
+/** If a log from another ensemble overlaps no other log, only its timestamps can reveal it. */
 async function checkDates({ dir, baseZxid, watch }: CheckContext): Promise<CheckedProblem[]> {
   const problems: CheckedProblem[] = [];
   let previousMs = 0;
@@ -144,7 +150,10 @@ async function checkDates({ dir, baseZxid, watch }: CheckContext): Promise<Check
   return problems;
 }
 
-/** @throws UsageError FileFailed; CancelledError */
+/**
+ * @throws UsageError FileFailed if a log cannot be read.
+ * @throws CancelledError if the signal is cancelled.
+ */
 export async function checkLogs(context: CheckContext): Promise<LogReport> {
   const all = [...context.dir.logs, ...context.dir.unusedLogs].sort((a, b) => Number(a.zxid - b.zxid));
   const read = selectLogsRead(all, context.baseZxid);

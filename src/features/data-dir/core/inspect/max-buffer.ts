@@ -10,18 +10,18 @@ export interface LargestRecord {
   readonly file: string;
   readonly bytes: number;
   readonly detail: string;
-  /** The most that one client request in the file must have carried. */
+  /** A lower bound for the size of the largest client request in the file. */
   readonly valueBytes: number;
 }
 
 const DEFAULT_MAX_BUFFER = 0xfffff;
-/** What 3.4 allows on top of jute.maxbuffer. Later releases allow jute.maxbuffer once more by default. */
+/** The extra bytes that 3.4 allows on top of jute.maxbuffer. By default, later releases allow twice jute.maxbuffer. */
 const OLD_ALLOWANCE_BYTES = 1_024;
 export const DEFAULT_RECORD_BYTES_MAX = 2 * DEFAULT_MAX_BUFFER;
 
 /**
- * @param maxBuffer the server's setting; null if it is not known
- * @param hasDigests whether the files were written by 3.6 or later
+ * @param maxBuffer The server's jute.maxbuffer, or null if it is not known.
+ * @param hasDigests Whether the files were written by 3.6 or later.
  */
 export function checkRecordSizes(
   records: readonly LargestRecord[],

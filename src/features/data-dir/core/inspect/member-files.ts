@@ -4,7 +4,9 @@ import { epochOf } from '../../../../core/model/zxid.ts';
 import type { DataDir } from '../data-dir.ts';
 import { createProblem, type CheckContext, type CheckedProblem } from './problem.ts';
 
-/** As Java reads these files: the first line, with no whitespace around the number. @returns null if it is no number */
+/**
+ * Parses the first line as Java does, which allows no whitespace around the number. Returns null if it is not a number.
+ */
 function parseNumber(text: string): number | null {
   const [line = ''] = text.split(/[\r\n]/);
   return /^[+-]?\d{1,18}$/.test(line) ? Number(line) : null;
@@ -33,7 +35,7 @@ async function checkEpochs(dir: DataDir, dataEpoch: number, isMember: boolean): 
   return accepted < current ? [reject('acceptedEpoch', `${accepted} < ${current}`)] : problems;
 }
 
-/** @throws UsageError FileFailed */
+/** @throws UsageError FileFailed if a file cannot be read. */
 export async function checkMemberFiles({ dir, past }: CheckContext): Promise<CheckedProblem[]> {
   const myid = await dir.readSmallFile('myid');
   const problems = await checkEpochs(dir, epochOf(past?.zxid ?? 0n), myid !== null);

@@ -1,4 +1,4 @@
-/** What the checks of a data directory share. */
+/** Defines the types and helpers that all data directory checks share. */
 
 import type { FileProblem } from '../../contract.ts';
 import { FILE_PROBLEMS, type FileProblemReason } from '../../contract/file-problems.ts';
@@ -8,15 +8,15 @@ import type { ReadWatch } from '../ports.ts';
 
 export interface CheckContext {
   readonly dir: DataDir;
-  /** The newest tree that the files give; null if they give none. */
+  /** The newest tree that can be rebuilt from the files, or null if there is none. */
   readonly past: PastTree | null;
-  /** The zxid of the snapshot that a server would load; 0 without one. */
+  /** The zxid of the snapshot that a server would load, or 0 if there is none. */
   readonly baseZxid: bigint;
   readonly watch: ReadWatch;
 }
 
 export interface CheckedProblem extends FileProblem {
-  /** Although it is not fatal, it makes the verdict "a server starts" an inference. */
+  /** Whether this non-fatal problem lowers the confidence of the verdict "a server starts" to `inferred`. */
   readonly castsDoubt: boolean;
 }
 

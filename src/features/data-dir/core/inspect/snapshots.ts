@@ -18,7 +18,10 @@ interface SnapshotReport {
   readonly records: LargestRecord[];
 }
 
-/** A snapshot that the tree was not built from has failed, possibly for its structure. Only a tree shows that. */
+/**
+ * A snapshot newer than the one that the tree was built from failed to load, possibly because of an invalid structure.
+ * Only loading it into a tree can detect that.
+ */
 function createTarget({ past }: CheckContext, snapshot: SnapshotFile): Partial<SnapshotTarget> {
   if (past?.snapshot != null && (past.snapshot === snapshot || snapshot.zxid < past.snapshot.zxid)) return {};
   const database = new ZkDatabase({ extendedTypes: true, digestEnabled: false });
@@ -31,7 +34,8 @@ function createTarget({ past }: CheckContext, snapshot: SnapshotFile): Partial<S
 
 async function judgeDamage({ past, baseZxid }: CheckContext, { file, zxid }: SnapshotFile, detail: string) {
   const fatal = zxid > (past?.zxid ?? 0n);
-  // A server skips an unfinished snapshot unread. It loads any other until it meets the damage, which may crash it.
+  // A server skips an unfinished snapshot without reading it. It loads any other snapshot up to the damage, which may
+  // crash the server.
   const tail = await readRange(file, Math.max(0, file.bytes - SNAPSHOT_BYTES_MIN), file.bytes);
   const isLoaded = zxid >= baseZxid && (parseCompression(file.name) !== null || endsAsSnapshot(tail));
   return createProblem('snapshotDamaged', {
@@ -44,7 +48,10 @@ async function judgeDamage({ past, baseZxid }: CheckContext, { file, zxid }: Sna
   });
 }
 
-/** @throws UsageError FileFailed; CancelledError */
+/**
+ * @throws UsageError FileFailed if a snapshot cannot be read.
+ * @throws CancelledError if the signal is cancelled.
+ */
 export async function checkSnapshots(context: CheckContext): Promise<SnapshotReport> {
   const { dir, past, watch } = context;
   const report: SnapshotReport = { files: [], problems: [], records: [] };

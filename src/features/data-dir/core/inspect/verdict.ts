@@ -5,7 +5,10 @@ import { allowsDestructiveAdvice, type Confidence } from '../../../../core/model
 import type { FileProblemReason } from '../../contract/file-problems.ts';
 import type { CheckContext, CheckedProblem } from './problem.ts';
 
-/** The data itself is damaged or missing. Other problems are solved by a setting, or by moving or editing a file. */
+/**
+ * These problems mean that the data itself is damaged or missing. All others can be fixed with a setting, or by moving
+ * or editing a file.
+ */
 const DATA_LOSS: readonly FileProblemReason[] = [
   'snapshotDamaged',
   'logDamaged',
@@ -21,7 +24,10 @@ const NEEDS_NEW_FILES: readonly FileProblemReason[] = [
   'epoch',
 ];
 
-/** Whether a single file was opened, or only one of dataDir and dataLogDir may have been. */
+/**
+ * Whether some of the server's files may not have been opened: the user opened a single file, or only one of dataDir
+ * and dataLogDir.
+ */
 export function mayBeIncomplete({ dir }: CheckContext): boolean {
   const { scope, files } = dir.files;
   if (scope !== 'folder') return scope === 'file';
@@ -36,7 +42,7 @@ function rateVerdict(context: CheckContext, problems: readonly CheckedProblem[])
   if (mayBeIncomplete(context)) return 'unknown';
   const fatal = problems.filter((problem) => problem.fatal);
   if (fatal.length === 0) return problems.some(({ castsDoubt }) => castsDoubt) ? 'inferred' : 'confirmed';
-  // Until the stray files are sorted out, it is open which of the other problems are real.
+  // While logs of unknown origin are involved, it is uncertain which of the other problems are real.
   if (fatal.some(({ reason }) => reason === 'conflictRead') || replaysSuspectLog(problems)) return 'inferred';
   return fatal.some(({ confidence }) => confidence === 'confirmed') ? 'confirmed' : 'inferred';
 }
@@ -53,7 +59,7 @@ export function decideVerdict(
   // Every remedy would either keep the foreign transactions or discard the server's own.
   if (replaysSuspectLog(problems)) return { starts: false, confidence, remedies: [] };
 
-  // A file that was left out may hold what seems to be lost.
+  // A skipped file may contain the data that seems to be lost.
   const hasUnreadData =
     dir.files.misplaced.length > 0 ||
     dir.skipped.some(({ reason }) => ['conflict', 'compressedLog', 'unreadable'].includes(reason));
@@ -67,7 +73,7 @@ export function decideVerdict(
     past?.precision === 'exact' &&
     !hasUnreadData &&
     !fatal.some(({ reason }) => DATA_LOSS.includes(reason));
-  // The copy keeps an invalid myid, and a large value that is still in the tree.
+  // A repaired copy would still have the invalid myid, or the oversized value if it is still in the tree.
   const copyHelps = !fatal.some(
     ({ reason, detail }) => reason === 'myid' || (reason === 'tooLarge' && !detail.startsWith('closeSession')),
   );

@@ -1,19 +1,30 @@
-/** Bloom filters over the paths and sessions of a block of a log: a search passes over blocks that cannot have them. */
+/**
+ * Bloom filters over the paths and sessions in each block of a log. A search skips the blocks that cannot contain a
+ * match.
+ */
 
-/** About one block in a thousand is read in vain for a key. */
+/** This gives a false positive rate of about 1 in 1,000. */
 const BYTES_PER_KEY = 2;
 const PROBES = 6;
 const FNV_OFFSET = 0x811c_9dc5;
 const FNV_PRIME = 0x0100_0193;
 const SLASH = 0x2f;
 
-/** What a key says of a path (its value was set, it changed otherwise, something below did) or of a session (it acted, it showed who it is). */
+/**
+ * What a key records. For a path: its data was set (`value`), it changed in another way (`node`), or a descendant
+ * changed (`below`). For a session: it has any transaction (`acted`), or it was opened, was closed or created an
+ * ephemeral znode (`introduced`).
+ */
 export const KeyRole = { value: 1, node: 2, below: 3, acted: 4, introduced: 5 } as const;
 
-/** 30 bits, which engines hold without a box. */
+/** Returns a 30-bit key, which JavaScript engines store as an unboxed small integer. */
 const keyOf = (hash: number, role: number): number => Math.imul(hash ^ (hash >>> 15) ^ (role << 24), 0x85eb_ca6b) >>> 2;
 
-/** The key of a path. @param above is given the keys of its ancestors but the root */
+/**
+ * Returns the key of a path.
+ *
+ * @param ancestorKeys If given, receives the keys of all ancestors except the root.
+ */
 export function pathKey(path: string, role: number, above?: Set<number>): number {
   let hash = FNV_OFFSET;
   for (let at = 0; at < path.length; at++) {
@@ -24,13 +35,11 @@ export function pathKey(path: string, role: number, above?: Set<number>): number
   return keyOf(hash, role);
 }
 
-/** The key of a session. */
 export const sessionKey = (session: bigint, role: number): number => pathKey(session.toString(16), role);
 
 const bitOf = (key: number, probe: number, filter: Uint8Array): number =>
   ((key + Math.imul(probe, keyOf(key, 0) | 1)) >>> 1) % (filter.length * 8);
 
-/** A filter that has these keys. */
 export function bloomOf(keys: ReadonlySet<number>): Uint8Array {
   const filter = new Uint8Array(keys.size * BYTES_PER_KEY + 7);
   for (const key of keys) {
@@ -42,7 +51,7 @@ export function bloomOf(keys: ReadonlySet<number>): Uint8Array {
   return filter;
 }
 
-/** False is certain. */
+/** Whether the filter may contain the key. False positives are possible, but false negatives are not. */
 export function mayHave(filter: Uint8Array, key: number): boolean {
   for (let probe = 0; probe < PROBES; probe++) {
     const bit = bitOf(key, probe, filter);

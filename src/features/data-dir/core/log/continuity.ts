@@ -1,7 +1,8 @@
 /**
- * Finds logs that overlap no other log, but belong to another history. The root znode is never deleted, so its cversion,
- * which every creation of a top-level znode records, only grows. Purged logs, elections and clock corrections do not
- * change that. The result is an inference, because the files do not show which side of a contradiction is the foreign one.
+ * Finds logs that overlap no other log but come from another ensemble's history. Every create of a top-level znode
+ * records the root's cversion, which can only grow, even across purged logs, elections and clock changes. A decrease is
+ * therefore a contradiction. The result is only an inference, because the files do not show which side is the foreign
+ * one.
  */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
@@ -24,7 +25,7 @@ interface RootVersion {
   readonly after: number;
 }
 
-/** Logs with consecutive zxids, which are taken for one history. */
+/** Logs with consecutive zxids, which are assumed to belong to the same history. */
 interface LogChain {
   readonly logs: RangedLog[];
   readonly firstZxid: bigint;
@@ -32,7 +33,7 @@ interface LogChain {
   readonly versions: RootVersion[];
 }
 
-/** One side of a contradiction. */
+/** One of the two log chains that contradict each other. `other` names the file on the other side. */
 interface Candidate {
   readonly chain: LogChain;
   readonly other: string;
@@ -56,7 +57,10 @@ function groupIntoChains(logs: readonly RangedLog[]): LogChain[] {
   return chains;
 }
 
-/** @param initialDigest the digest of a new tree. It covers the root's stat, so a tree that was emptied has another one */
+/**
+ * @param initialDigest The digest of a new tree. It covers the root's stat, so a tree that was emptied has a different
+ *   digest.
+ */
 async function readRootVersions(file: DataFile, initialDigest: bigint): Promise<RootVersion[]> {
   const head = await readRange(file, LOG_HEADER_BYTES, Math.min(file.bytes, HEAD_BYTES));
   const versions: RootVersion[] = [];
@@ -78,7 +82,7 @@ function mayBeUncommitted(
   snapshotZxids: readonly bigint[],
 ): boolean {
   const epoch = epochOf(zxid);
-  // Epoch 0 is a standalone server, which commits all that it logs.
+  // Epoch 0 means a standalone server, which commits everything that it logs.
   if (epoch === 0 || epoch === epochOf(laterZxid)) return false;
   if (epochOf(last.lastZxid) === epoch && last.lastMs - atMs > UNCOMMITTED_MS_MAX) return false;
   return snapshotZxids.length === 0 || snapshotZxids.some((each) => epochOf(each) > epoch && each < laterZxid);
@@ -89,7 +93,7 @@ function findContradictions(chains: readonly LogChain[], snapshotZxids: readonly
     chains.slice(index + 1).flatMap((later) => {
       const [next] = later.versions;
       if (next === undefined) return [];
-      // The first such creation is the one most likely to be committed.
+      // Use the earliest contradicting create, because it is the most likely to have been committed.
       const higher = earlier.versions.find(({ after }) => after > next.before);
       if (higher === undefined || mayBeUncommitted(higher, earlier, next.zxid, snapshotZxids)) return [];
       const sides = [
@@ -101,7 +105,10 @@ function findContradictions(chains: readonly LogChain[], snapshotZxids: readonly
   );
 }
 
-/** Of two chains that contradict each other, the one without a snapshot is suspect. If that does not decide, both are. */
+/**
+ * Of two chains that contradict each other, the one without a snapshot is suspect. If both or neither have a snapshot,
+ * both are suspect.
+ */
 function chooseSuspects(contradictions: readonly Candidate[][], snapshotZxids: readonly bigint[]): Candidate[] {
   const lacksSnapshot = ({ chain }: Candidate): boolean =>
     !snapshotZxids.some((zxid) => zxid >= chain.firstZxid && zxid <= chain.last.lastZxid);
@@ -114,8 +121,9 @@ function chooseSuspects(contradictions: readonly Candidate[][], snapshotZxids: r
 /**
  * Reads only the beginning of a limited number of logs, and nothing if all zxids are consecutive.
  *
- * @param logs in the order of their first zxid, without those that were skipped
- * @throws UsageError FileFailed; CancelledError
+ * @param logs The logs in use, sorted by their first zxid.
+ * @throws UsageError FileFailed if a log cannot be read.
+ * @throws CancelledError if the signal is cancelled.
  */
 export async function findSuspectLogs(
   logs: readonly RangedLog[],

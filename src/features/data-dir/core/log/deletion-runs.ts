@@ -1,13 +1,16 @@
-/** Deletions as people made them: `deleteall` is thousands of transactions, and one deed. */
+/**
+ * Groups the consecutive deletes of a session into runs, so that a `deleteall` with thousands of transactions appears
+ * as one action.
+ */
 
 import type { DeletionRun } from '../../contract.ts';
 import { isWithin } from '../../../../core/model/zpath.ts';
 
-/** A longer pause begins another run. */
+/** A longer pause between two deletes starts a new run. */
 const PAUSE_MS = 5_000;
 export const DELETION_RUNS_MAX = 200;
 
-/** The deepest node at or above both. */
+/** Returns the deepest path whose subtree contains both paths. */
 export function commonAncestor(one: string, other: string): string {
   let top = one;
   while (top !== '/' && !isWithin(other, top)) top = top.slice(0, Math.max(0, top.lastIndexOf('/'))) || '/';
@@ -19,7 +22,7 @@ export class DeletionRuns {
   #runs: DeletionRun[] = [];
   #limit = 10 * DELETION_RUNS_MAX;
 
-  /** Takes one deletion, or a run of another log, in the order of their zxids. */
+  /** Adds a single delete, or a run from another log. Calls must be in zxid order. */
   add(next: DeletionRun): void {
     const last = this.#lastOf.get(next.session);
     if (last !== undefined && next.firstMs - last.lastMs <= PAUSE_MS) {
@@ -38,12 +41,12 @@ export class DeletionRuns {
     for (const kept of this.#runs) this.#lastOf.set(kept.session, kept);
   }
 
-  /** The largest first, and of equals the newest. */
+  /** Returns the largest runs, sorted by size and then newest first. */
   largest(): DeletionRun[] {
     return this.#runs.toSorted((a, b) => b.nodes - a.nodes || b.lastMs - a.lastMs).slice(0, DELETION_RUNS_MAX);
   }
 
-  /** The largest, and those that may go on in a neighbouring log; oldest first. */
+  /** Returns the largest runs and the runs that may continue in an adjacent log, oldest first. */
   kept(): DeletionRun[] {
     const largest = new Set(this.largest());
     const beginMs = this.#runs[0]?.firstMs ?? 0;

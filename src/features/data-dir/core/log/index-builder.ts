@@ -1,4 +1,4 @@
-/** Makes the index of a log from its entries, one after the other. */
+/** Builds the index of a transaction log incrementally from its entries. */
 
 import { CHANGE_KINDS, type ChangeKind } from '../../contract.ts';
 import type { Damage, LogEntry } from '../../../../server/log/log-format.ts';
@@ -13,7 +13,7 @@ const BLOCK_TXNS = 1_024;
 const BLOCK_BYTES = 512 * 1024;
 const EPHEMERALS_MAX = 200_000;
 
-/** A kind's bit in `LogBlock.kinds`. */
+/** Returns the bit that represents a change kind in `LogBlock.kinds`. */
 export const kindBit = (kind: ChangeKind): number => 1 << CHANGE_KINDS.indexOf(kind);
 
 export class IndexBuilder {
@@ -21,7 +21,9 @@ export class IndexBuilder {
   readonly #keys = new Set<number>();
   readonly #sessions = new Set<bigint>();
   readonly #deletions = new DeletionRuns();
-  /** Who deletes one of these lets go of a lock: nothing is lost. */
+  /**
+   * The paths of ephemeral znodes. Deleting one usually just releases a lock, so it does not count as a deletion run.
+   */
   readonly #ephemerals = new Set<string>();
   #block: { -readonly [K in keyof LogBlock]: LogBlock[K] } | null = null;
 

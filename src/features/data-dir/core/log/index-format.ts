@@ -1,4 +1,7 @@
-/** The index of one log as it is kept. It can always be made again: one of another version is not read. */
+/**
+ * Defines the stored format of a log index. An index can always be rebuilt, so an index with another format version is
+ * ignored.
+ */
 
 import { adler32 } from '../../../../core/base/checksum.ts';
 import { WireError } from '../../../../core/model/errors.ts';
@@ -7,7 +10,7 @@ import { decode, encode } from '../../../../core/wire/jute/encode.ts';
 
 const VERSION = 1;
 
-/** Offsets and times. */
+/** Stores offsets and timestamps as 64-bit integers, but exposes them as numbers. */
 const wide: Codec<number> = {
   name: 'long',
   bytesMin: 8,
@@ -16,7 +19,10 @@ const wide: Codec<number> = {
 };
 const range = { firstZxid: long, lastZxid: long, firstMs: wide, lastMs: wide };
 
-/** Transactions with consecutive zxids. Clocks may step back: `firstMs` is the least time, `lastMs` the greatest. */
+/**
+ * A block of transactions with consecutive zxids. Clocks may jump backwards, so `firstMs` is the minimum time and
+ * `lastMs` the maximum.
+ */
 const LogBlock = record('LogBlock', {
   ...range,
   offset: wide,
@@ -32,20 +38,20 @@ export type LogBlock = Infer<typeof LogBlock>;
 const LogIndex = record('LogIndex', {
   blocks: vector(LogBlock),
   deletions: vector(record('DeletionRun', { ...range, session: long, path: ustring, nodes: int })),
-  /** None, or one. */
+  /** Contains at most one entry. */
   damages: vector(record('Damage', { offset: wide, what: ustring, torn: bool, entriesAfter: int })),
 });
 export type LogIndex = Infer<typeof LogIndex>;
 
 const Sealed = record('SealedIndex', { version: int, checksum: wide, index: buffer });
 
-/** With version and checksum. */
+/** Encodes an index together with its format version and a checksum. */
 export function encodeIndex(index: LogIndex): Uint8Array {
   const bytes = encode(LogIndex, index);
   return encode(Sealed, { version: VERSION, checksum: adler32(bytes), index: bytes });
 }
 
-/** @returns null for what is damaged, or of another version */
+/** @returns Null if the index is corrupt or has another format version. */
 export function decodeIndex(bytes: Uint8Array): LogIndex | null {
   try {
     const { version, checksum, index } = decode(Sealed, bytes);

@@ -1,4 +1,7 @@
-/** One log, read block by block. Its index is made when it is first needed, and fixes where a growing log ends. */
+/**
+ * Reads one transaction log block by block. The index is built on first use. If the log is still growing, entries added
+ * after that are ignored.
+ */
 
 import { concatBytes, NO_BYTES } from '../../../../core/base/bytes.ts';
 import type { CancelSignal } from '../../../../core/base/signal.ts';
@@ -13,7 +16,11 @@ import { IndexBuilder } from './index-builder.ts';
 import { decodeIndex, encodeIndex, type LogBlock, type LogIndex } from './index-format.ts';
 import { LogStatistics } from './log-statistics.ts';
 
-/** A part of a file that is small enough for memory. @throws UsageError FileFailed */
+/**
+ * Reads a byte range into memory, so the range must be small.
+ *
+ * @throws UsageError FileFailed if the file cannot be read.
+ */
 export async function readRange(file: DataFile, from: number, to: number): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   for await (const chunk of file.chunks(from, to)) chunks.push(chunk);
@@ -22,9 +29,9 @@ export async function readRange(file: DataFile, from: number, to: number): Promi
 
 export class IndexedLog {
   readonly file: DataFile;
-  /** Of its first transaction; from its name if it has none. */
+  /** The zxid of the first transaction, or the zxid in the file name if the log has no transactions. */
   readonly zxid: bigint;
-  /** Whether its first transaction can be read. */
+  /** Whether the log's first transaction can be read. */
   readonly hasTransactions: boolean;
   #index: Promise<LogIndex> | null = null;
   #statistics: LogStatistics | null = null;
@@ -35,12 +42,17 @@ export class IndexedLog {
     this.hasTransactions = hasTransactions;
   }
 
-  /** The same log, which ignores its stored index. */
+  /** Returns a copy of this log that ignores the stored index. */
   withoutIndex(): IndexedLog {
     return new IndexedLog({ ...this.file, keptIndex: () => Promise.resolve(null) }, this.zxid, this.hasTransactions);
   }
 
-  /** Reads the whole log, unless it has just been indexed. @throws UsageError FileFailed; CancelledError */
+  /**
+   * Scans the whole log, unless indexing has already computed the statistics.
+   *
+   * @throws UsageError FileFailed if the log cannot be read.
+   * @throws CancelledError if the signal is cancelled.
+   */
   async statistics(signal: CancelSignal): Promise<LogStatistics> {
     if (this.#statistics !== null) return this.#statistics;
     const statistics = new LogStatistics();
@@ -48,7 +60,12 @@ export class IndexedLog {
     return statistics;
   }
 
-  /** @throws UsageError FileFailed; CancelledError */
+  /**
+   * Returns the index, and builds it if necessary.
+   *
+   * @throws UsageError FileFailed if the log cannot be read.
+   * @throws CancelledError if the signal is cancelled.
+   */
   async index(signal: CancelSignal): Promise<LogIndex> {
     for (;;) {
       throwIfCancelled(signal);
@@ -57,13 +74,13 @@ export class IndexedLog {
         return await making;
       } catch (error) {
         if (this.#index === making) this.#index = null;
-        // Whoever began it may have left: then this caller begins again.
+        // The caller that started the indexing may have cancelled it. In that case, retry with this caller's signal.
         if (!(error instanceof CancelledError)) throw error;
       }
     }
   }
 
-  /** @throws UsageError FileFailed, also when the file is no longer what was indexed */
+  /** @throws UsageError FileFailed if the file cannot be read, or has changed since it was indexed. */
   async read(block: LogBlock): Promise<Transaction[]> {
     const txns = Array.from(
       entriesIn(await readRange(this.file, block.offset, block.end), block.offset, block.end),
@@ -81,7 +98,7 @@ export class IndexedLog {
     const statistics = new LogStatistics();
     const damage = await this.#scan(builder, statistics, signal);
     this.#statistics = statistics;
-    // Where a server is writing, what cannot be read is not there yet.
+    // A server is still writing this log, so an unreadable tail is incomplete and not damaged.
     if (await this.file.hasChanged()) return builder.finish(null);
     const index = builder.finish(damage);
     await this.file.keepIndex(encodeIndex(index));

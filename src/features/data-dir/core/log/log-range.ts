@@ -13,9 +13,9 @@ export type LogRange = Pick<LogBlock, 'firstZxid' | 'lastZxid' | 'firstMs' | 'la
 
 const PROBE_BYTES = 4_096;
 const TAIL_BYTES = 64 * 1024;
-/** The length of an entry follows its checksum. */
+/** In a log entry, the length field follows the 8-byte checksum. */
 export const ENTRY_LENGTH_OFFSET = 8;
-/** A larger length in the first entry is taken for damage. */
+/** A first entry with a larger length is treated as corrupt. */
 const FIRST_ENTRY_BYTES_MAX = 256 * 1024 * 1024;
 
 function parseEntryHeader(bytes: Uint8Array): TxnHeader | null {
@@ -23,7 +23,10 @@ function parseEntryHeader(bytes: Uint8Array): TxnHeader | null {
   return first.done === true ? null : first.value.txn.header;
 }
 
-/** @returns null if the log has no readable first transaction @throws UsageError FileFailed */
+/**
+ * @returns Null if the log has no readable first transaction.
+ * @throws UsageError FileFailed if the file cannot be read.
+ */
 export async function readFirstHeader(file: DataFile): Promise<TxnHeader | null> {
   const head = await readRange(file, LOG_HEADER_BYTES, Math.min(file.bytes, PROBE_BYTES));
   if (head.length < ENTRY_OVERHEAD_BYTES) return null;
@@ -34,7 +37,10 @@ export async function readFirstHeader(file: DataFile): Promise<TxnHeader | null>
   );
 }
 
-/** Bisects for the start of the preallocated zeros. @returns null unless a whole, small entry ends there */
+/**
+ * Finds the start of the preallocated zeros by binary search, and parses the entry that ends there. Returns null unless
+ * that entry is complete and small.
+ */
 async function readLastHeader(file: DataFile): Promise<TxnHeader | null> {
   let low = 0;
   let high = file.bytes;
@@ -54,7 +60,10 @@ async function readLastHeader(file: DataFile): Promise<TxnHeader | null> {
   return null;
 }
 
-/** The range of the readable transactions. @returns null if there are none @throws as IndexedLog.index */
+/**
+ * Returns the range of the readable transactions, or null if there are none. Throws the same errors as
+ * `IndexedTxnLog.index`.
+ */
 export async function indexLogRange(log: IndexedLog, signal: CancelSignal): Promise<LogRange | null> {
   const { blocks } = await log.index(signal);
   const first = blocks[0];
@@ -63,7 +72,10 @@ export async function indexLogRange(log: IndexedLog, signal: CancelSignal): Prom
   return { firstZxid: first.firstZxid, firstMs: first.firstMs, lastZxid: last.lastZxid, lastMs: last.lastMs };
 }
 
-/** Like indexLogRange, but usually without the index, and then regardless of any damage in between. */
+/**
+ * Like `getLogRangeFromIndex`, but usually reads only the end of the log. In that case, damage in the middle of the log
+ * goes unnoticed.
+ */
 export async function probeLogRange(log: IndexedLog, first: TxnHeader, signal: CancelSignal): Promise<LogRange | null> {
   const last = await readLastHeader(log.file);
   if (last === null) return indexLogRange(log, signal);

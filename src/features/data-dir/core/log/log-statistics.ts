@@ -1,4 +1,7 @@
-/** What decides whether a server can replay a log, apart from its checksums. It is not stored in the index. */
+/**
+ * Collects the properties of a log, other than checksums, that determine whether a server can replay it. They are not
+ * stored in the index.
+ */
 
 import type { LogEntry } from '../../../../server/log/log-format.ts';
 import type { TxnBody } from '../../../../server/txn/transaction.ts';
@@ -14,9 +17,9 @@ function countValueBytes(body: TxnBody): number {
 export class LogStatistics {
   /** The largest entry, with its kind and zxid. */
   largest: { readonly bytes: number; readonly detail: string } | null = null;
-  /** The most bytes of znode data in one transaction. */
+  /** The largest amount of znode data in one transaction. */
   valueBytes = 0;
-  /** The first `check` outside a multi. */
+  /** The zxid of the first `check` outside a multi. */
   checkZxid: bigint | null = null;
 
   add({ txn: { header, body }, bytes }: LogEntry): void {

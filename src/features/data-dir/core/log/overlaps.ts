@@ -1,6 +1,6 @@
 /**
- * Decides which of several overlapping logs to read. The files do not name their ensemble (the dbid in the header is
- * always 0), so a foreign log shows only by having other transactions at the same zxids.
+ * Decides which of several overlapping logs to read. The files do not identify their ensemble (the dbid in the header
+ * is always 0), so a foreign log can be recognized only by having different transactions at the same zxids.
  */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
@@ -12,7 +12,7 @@ import { indexLogRange, type LogRange } from './log-range.ts';
 
 export interface RangedLog extends LogRange {
   readonly log: IndexedLog;
-  /** Whether it has the name that a server gives such a log. */
+  /** Whether the file has the name that a server would give this log. */
   readonly hasOwnName: boolean;
 }
 
@@ -21,7 +21,7 @@ type Pair = readonly [earlier: RangedLog, later: RangedLog];
 /** A server starts a new log within a few transactions of each snapshot. */
 const ROLL_DISTANCE = 2n;
 
-/** @param logs in the order of their first zxid */
+/** @param logs The logs, sorted by their first zxid. */
 function findOverlaps(logs: readonly RangedLog[]): Pair[] {
   return logs.flatMap((earlier, index) => {
     const pairs: Pair[] = [];
@@ -34,7 +34,7 @@ function findOverlaps(logs: readonly RangedLog[]): Pair[] {
   });
 }
 
-/** @returns what identifies a transaction besides its zxid; null if the log does not have it */
+/** Returns the session, cxid and time of a transaction as one string, or null if the log does not contain the zxid. */
 async function readIdentity(log: IndexedLog, zxid: bigint, signal: CancelSignal): Promise<string | null> {
   const block = (await log.index(signal)).blocks.find((each) => each.firstZxid <= zxid && zxid <= each.lastZxid);
   const header = block && (await log.read(block)).find((txn) => txn.header.zxid === zxid)?.header;
@@ -47,7 +47,7 @@ async function agree([earlier, later]: Pair, signal: CancelSignal): Promise<bool
   return true;
 }
 
-/** How well a log fits the snapshots and the logs that it does not overlap. */
+/** Scores how well a log fits the snapshots and the logs that it does not overlap. */
 function scoreFit(own: RangedLog, logs: readonly RangedLog[], snapshotZxids: readonly bigint[]): number {
   const scoreLink = (earlier?: RangedLog, later?: RangedLog): number => {
     if (earlier === undefined || later === undefined) return 0;
@@ -65,7 +65,10 @@ function scoreFit(own: RangedLog, logs: readonly RangedLog[], snapshotZxids: rea
   return best(before) + best(after) + rolls.length + (own.hasOwnName ? 2 : 0);
 }
 
-/** Of two logs that agree, the one that the other contains; null if each has transactions of its own. */
+/**
+ * Given two consistent logs, returns the one that is fully contained in the other. Returns null if each has
+ * transactions that the other lacks.
+ */
 function findRedundant([earlier, later]: Pair): RangedLog | null {
   if (earlier.firstZxid === later.firstZxid && earlier.lastZxid === later.lastZxid)
     return later.hasOwnName ? earlier : later;
@@ -74,9 +77,10 @@ function findRedundant([earlier, later]: Pair): RangedLog | null {
 }
 
 /**
- * @param probed in the order of their first zxid
- * @returns the logs to leave out. Only logs that seem to overlap are indexed.
- * @throws as IndexedLog.index
+ * Only logs that seem to overlap are indexed. Throws the same errors as `IndexedTxnLog.index`.
+ *
+ * @param probed The logs, sorted by their first zxid.
+ * @returns The logs to skip.
  */
 export async function resolveOverlaps(
   probed: readonly RangedLog[],

@@ -1,4 +1,4 @@
-/** What a transaction did, node by node. */
+/** Splits a transaction into its operations on individual znodes. */
 
 import type { ChangeKind } from '../../contract.ts';
 import type { TxnBody } from '../../../../server/txn/transaction.ts';
@@ -25,7 +25,10 @@ const KINDS: Readonly<Record<Exclude<TxnBody['type'], 13 | 14>, ChangeKind>> = {
   [Op.error]: 'error',
 };
 
-/** A multi that failed did nothing, and is one error. The end of a session has a part for each ephemeral that it names. */
+/**
+ * A failed multi has no effect and becomes a single error. A closeSession becomes one operation for each ephemeral
+ * znode that it lists.
+ */
 export function partsOf(body: TxnBody): readonly TxnPart[] {
   if (body.type === Op.check) return [];
   if (body.type === Op.multi) {
@@ -37,5 +40,5 @@ export function partsOf(body: TxnBody): readonly TxnPart[] {
   return [{ kind, path: 'path' in body ? body.path : null, body }];
 }
 
-/** Whether it creates a node that goes with its session. */
+/** Whether the transaction creates an ephemeral znode. */
 export const createsEphemeral = (body: TxnBody): boolean => 'ephemeral' in body && body.ephemeral;

@@ -1,4 +1,7 @@
-/** The check-up: runs every check that applies. A check that examined nothing, or only some servers, is unknown. */
+/**
+ * Runs every applicable health check. A check that examined nothing, or only some of the servers, has the result
+ * `unknown`.
+ */
 
 import type { CheckupPoint, HealthFinding } from '../../contract.ts';
 import { CONFIDENCE_LEVELS, weakestConfidence, type Confidence } from '../../../../core/model/confidence.ts';
@@ -14,13 +17,15 @@ import { SETUP_CHECKS } from './setup-checks.ts';
 interface Requirements {
   /** The four-letter commands that provide the input. */
   readonly command?: string;
-  /** The first ZooKeeper release that provides it. */
+  /** The first ZooKeeper release that provides the input. */
   readonly release?: string;
-  /** Whether a pass needs the input of every member. */
+  /** Whether the check can pass only with input from every member. */
   readonly everyServer?: true;
-  /** On ClickHouse Keeper, the subject either does not exist, or exists but is not reported. */
+  /**
+   * Set if ClickHouse Keeper lacks the checked feature (`absent`), or has it but does not report on it (`unreported`).
+   */
   readonly keeper?: 'absent' | 'unreported';
-  /** Whether a pass rests on an assumption. */
+  /** Whether a pass depends on an assumption, so that its confidence is only `inferred`. */
   readonly inferredPass?: true;
 }
 
@@ -60,7 +65,7 @@ const STATES = ['wrong', 'risky', 'note', 'unknown', 'fine'] as const;
 const OF_ENSEMBLES: readonly PointName[] = ['leader', 'lag', 'consistency', 'hosts', 'settings', 'listed'];
 const isSetup = (point: PointName): point is keyof typeof SETUP_CHECKS => point in SETUP_CHECKS;
 
-/** Every point that applies, the worst first. Rules count without their durations. */
+/** Returns the result of every applicable check, most severe first. The durations of alert rules are ignored. */
 export function judgeCheckup(rules: Rules, facts: CheckupFacts): CheckupPoint[] {
   const breaches = breachesOf(rules, facts);
   return POINT_NAMES.filter((point) => appliesTo(point, rules, facts))
@@ -76,7 +81,8 @@ function appliesTo(point: PointName, rules: Rules, { status, health, session, de
   if (status.servers.length === 1 && health.verdict === 'single' && OF_ENSEMBLES.includes(point)) return false;
   switch (point) {
     case 'login':
-      // It never passes, because a server accepts a wrong digest password silently.
+      // This check is shown only if it fails. It cannot pass, because a server accepts a wrong digest password
+      // silently.
       return session === 'loginFailed' || session === 'loginMissing';
     case 'path':
       return rules.paths.length > 0;
@@ -84,7 +90,7 @@ function appliesTo(point: PointName, rules: Rules, { status, health, session, de
       // With groups and weights, the number of voters does not determine the fault tolerance.
       return !health.weighed;
     case 'version':
-      // Apache's advisories are not about the embedded server.
+      // Apache's security advisories do not apply to the embedded server.
       return details.length === 0 || details.some((one) => one.status.product !== 'zooscope');
     default:
       return isSetup(point) || rules.settings[point].on;
@@ -100,11 +106,11 @@ function checkRule(
   const found = breaches
     .filter(({ rule }) => rule === point || (rule === 'unreachable' && point === 'down'))
     .map(({ finding }) => finding)
-    // The check `consistency` reports this one.
+    // The `consistency` check reports diverged servers.
     .filter(({ code }) => code !== 'diverged');
   if (point === 'path') return found.length === 0 && facts.paths.size < rules.paths.length ? null : found;
   if (found.length === 0) return checkRuleInput(point, facts);
-  // A single reading of a fluctuating metric does not show that the problem lasts.
+  // A single sample of a fluctuating metric does not show that the problem persists.
   if (RULES[point].lullMs === undefined) return found;
   return found.map((each) => ({
     ...each,
@@ -113,7 +119,7 @@ function checkRule(
   }));
 }
 
-/** Decides whether a rule that is not broken has really been tested. */
+/** Determines whether a rule with no violations had enough input to count as passed. */
 function checkRuleInput(point: RuleName, { details, sample, states, status }: CheckupFacts): CheckResult {
   const { metric } = RULES[point];
   const measured = details
@@ -127,7 +133,7 @@ function checkRuleInput(point: RuleName, { details, sample, states, status }: Ch
     case 'down':
       return [...states.values()].every((state) => state === 'up') ? [] : null;
     case 'packet':
-      // Every write passes through the leader, so its sizes are enough.
+      // Every write passes through the leader, so the leader's packet sizes are sufficient.
       if (hasRole('leader', 'standalone')) return [];
       return details.length > 0 && details.every((one) => one.status.role === 'follower') ? 'partial' : null;
     case 'lag':
@@ -141,7 +147,10 @@ function checkRuleInput(point: RuleName, { details, sample, states, status }: Ch
   }
 }
 
-/** Whether a listed server did not report its state, or the ensemble has members that are not listed. */
+/**
+ * Returns whether a server in the connect string did not report its state, or the ensemble has members that are not in
+ * it.
+ */
 function lacksServers({ details, members, health }: CheckupFacts, listed: number): boolean {
   return health.verdict === 'member' || details.length < Math.max(listed, members.length, health.all);
 }
@@ -162,7 +171,7 @@ function describeResult(point: PointName, result: CheckResult, facts: CheckupFac
 }
 
 function ratePass(point: PointName, { status: { members } }: CheckupFacts): Confidence {
-  // If members have other names than in the connect string, only their number was compared.
+  // If the members' names differ from those in the connect string, only their number was compared.
   if (point === 'listed') return members?.every(({ server }) => server !== null) ? 'confirmed' : 'inferred';
   return REQUIREMENTS[point].inferredPass ? 'inferred' : 'confirmed';
 }

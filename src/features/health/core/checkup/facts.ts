@@ -1,4 +1,4 @@
-/** The input of the check-up, and the result of one check. */
+/** Defines the input of the health checks, and the outcome of one check. */
 
 import type { ServerStatus } from '../../../../app/contract/cluster.ts';
 import type { CheckupPoint, HealthFinding } from '../../contract.ts';
@@ -7,20 +7,20 @@ import type { Acl } from '../../../../core/model/acl.ts';
 import type { EnsembleMember } from '../../../../core/model/server-names.ts';
 import type { Evidence } from '../rules/breaches.ts';
 
-/** Of one server that serves. Null: it did not tell. */
+/** The details of a server that is serving. A field is null if the server did not report it. */
 export interface ServerDetails {
   readonly status: ServerStatus;
-  /** Under the names of `conf`. */
+  /** The server's settings, keyed by their names in the output of `conf`. */
   readonly settings: ReadonlyMap<string, string> | null;
   readonly clients: readonly { readonly host: string; readonly sinceMs: number | null }[] | null;
   readonly snapshotAtMs: number | null;
-  /** The four-letter commands that it does not allow. */
+  /** The four-letter commands that the server does not allow. */
   readonly refused: readonly string[];
 }
 
 /** The ACLs of the root and its children. */
 export interface TopAcls {
-  /** Null for an ACL that this connection may not read. */
+  /** The ACL of each path, or null if this connection may not read it. */
   readonly byPath: ReadonlyMap<string, readonly Acl[] | null>;
   /** Whether the root has more children than were read. */
   readonly more: boolean;
@@ -29,15 +29,18 @@ export interface TopAcls {
 export interface CheckupFacts extends Evidence {
   readonly session: 'stands' | 'loginFailed' | 'loginMissing' | 'none';
   readonly details: readonly ServerDetails[];
-  /** Empty for a server alone, and where the configuration is not known. */
+  /** The ensemble's members. Empty for a standalone server, or if the configuration is unknown. */
   readonly members: readonly EnsembleMember[];
-  /** Null here and below if nothing could be read. */
+  /** Null if no ACL could be read. */
   readonly acls: TopAcls | null;
-  /** `more` is true if the list is incomplete. */
+  /** Null if the quotas could not be read. `more` is true if the list is incomplete. */
   readonly quotas: { readonly quotas: readonly Quota[]; readonly more: boolean } | null;
 }
 
 export type UnknownReason = NonNullable<CheckupPoint['reason']>;
 
-/** Findings, of which a pass has none; or why the result is unknown. Null means that the input of the check is missing. */
+/**
+ * The outcome of a check: its findings (empty if it passed), the reason why the result is unknown, or null if its input
+ * is missing.
+ */
 export type CheckResult = HealthFinding[] | UnknownReason | null;

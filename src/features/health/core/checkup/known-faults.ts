@@ -1,6 +1,6 @@
 /** The advisories of https://zookeeper.apache.org/security.html that concern servers and their Java clients, as of December 2026. */
 
-/** For each, the releases that have it: from the first, up to but excluding the one that fixes it. */
+/** The affected releases of each advisory. A range includes its first release and excludes the release with the fix. */
 const ADVISORIES: Readonly<Record<string, readonly (readonly [from: string, before: string])[]>> = {
   'CVE-2026-115448': [
     ['3.8.0', '3.8.8'],
@@ -75,16 +75,16 @@ const ADVISORIES: Readonly<Record<string, readonly (readonly [from: string, befo
   ],
 };
 
-/** A number by which releases compare; NaN for what is none. */
+/** Converts a version string to a number that sorts in release order. Returns NaN if it is not a version. */
 export function releaseOrder(version: string): number {
   const [, major, minor, patch = '0'] = /^(\d+)\.(\d+)(?:\.(\d+))?/.exec(version) ?? [];
   return Number(major) * 1e6 + Number(minor) * 1e3 + Number(patch);
 }
 
 /**
- * The advisories that name a release, and the nearest release without any.
+ * Finds the advisories that affect a release, and the nearest release that has none.
  *
- * @returns null for a version that cannot be parsed, is older than 3.4, or is newer than the list
+ * @returns Null for a version that cannot be parsed, is older than 3.4, or is newer than the list.
  */
 export function knownFaults(version: string): { readonly faults: readonly string[]; readonly fixedIn: string } | null {
   const own = releaseOrder(version);

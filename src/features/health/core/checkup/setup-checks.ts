@@ -1,4 +1,6 @@
-/** The checks of an ensemble's setup, which have no alarm rule. A check passes only if it examined all of its input. */
+/**
+ * Checks the parts of an ensemble's setup that have no alert rule. A check passes only if it examined all of its input.
+ */
 
 import type { HealthFinding } from '../../contract.ts';
 import { Perms } from '../../../../core/model/acl.ts';
@@ -23,7 +25,7 @@ const SHARED_SETTINGS = [
   'minSessionTimeout',
   'maxSessionTimeout',
   'membership',
-  // ClickHouse Keeper's settings follow.
+  // The remaining settings belong to ClickHouse Keeper.
   'sessionTimeoutMs',
   'minSessionTimeoutMs',
   'operationTimeoutMs',
@@ -31,13 +33,13 @@ const SHARED_SETTINGS = [
   'electionTimeoutLowerBoundMs',
   'electionTimeoutUpperBoundMs',
 ];
-/** Three snapshots with their logs take far less than this, and so many times the data. */
+/** Three snapshots and their logs take far less disk space than `bytes` plus `factor` times the data size. */
 const PURGED = { bytes: 2e9, factor: 20 };
 const SNAPSHOT_AGE_MS = 7 * DAY;
 const EXPIRIES_AN_HOUR = 20;
 const NEW_CONNECTIONS_MIN = 20;
 
-/** A check of each server passes only if every server replied. */
+/** Runs a check on each server and reports the worst finding. It passes only if every server replied. */
 function ofEach({ details }: CheckupFacts, judge: (one: ServerDetails, server: string) => CheckResult): CheckResult {
   const all = details.map((one) => judge(one, one.status.server));
   const found = all.flatMap((result) => (Array.isArray(result) ? result : []));
@@ -151,7 +153,10 @@ function quotas({ quotas: list }: CheckupFacts): CheckResult {
   return list.more ? 'tooLarge' : [];
 }
 
-/** Only a refusal justifies changing the configuration. A command that timed out says nothing about it. */
+/**
+ * Recommends allowing a four-letter command only if a server refused it. A timeout says nothing about the
+ * configuration.
+ */
 function words({ status, details }: CheckupFacts): CheckResult {
   const missingAt = ({ status: own, settings: conf, clients: cons }: ServerDetails): string[] => [
     ...(Number.isNaN(figureOf(own, 'watch_count')) ? ['mntr'] : []),
@@ -190,7 +195,7 @@ function sessions({ status, clients: all }: ServerDetails, server: string): Chec
     return [findingOf('reconnecting', 'risky', [server], { value: fresh, all: all.length })];
   }
   if (Number.isNaN(expired + uptimeMs)) return null;
-  // Only a leader ends sessions: a follower's count is from a time as one.
+  // Only a leader expires sessions. A follower's count dates from when it was the leader.
   const ends = status.role === 'leader' || status.role === 'standalone';
   return ends && expired / Math.max(1, uptimeMs / HOUR) > EXPIRIES_AN_HOUR
     ? [findingOf('flapping', 'risky', [server], { value: expired })]
@@ -200,7 +205,7 @@ function sessions({ status, clients: all }: ServerDetails, server: string): Chec
 function snapshots({ status, snapshotAtMs }: ServerDetails, server: string): CheckResult {
   const uptimeMs = figureOf(status, 'uptime');
   const taken = figureOf(status, 'cnt_snapshottime');
-  // Without an AdminServer only their mean distance is known.
+  // Without an AdminServer, only the mean interval between snapshots is known.
   const value = snapshotAtMs === null ? uptimeMs / Math.max(1, taken) : status.atMs - snapshotAtMs;
   if (Number.isNaN(value)) return null;
   const confidence = snapshotAtMs === null ? 'inferred' : 'confirmed';

@@ -1,4 +1,4 @@
-/** The lines of the Health view as a Grafana dashboard, with the rules' limits as thresholds. */
+/** Exports the charts of the Health view as a Grafana dashboard, with the alert rules' limits as thresholds. */
 
 import { METRIC_NAMES, METRICS } from '../metrics.ts';
 import { RULE_NAMES, RULES, type Rules } from '../rules/rules.ts';
@@ -8,7 +8,7 @@ import { queriesOf, type ExportTarget } from './prometheus-rules.ts';
 const UNITS = { count: 'short', ms: 'ms', bytes: 'decbytes', percent: 'percent' };
 const PANEL = { w: 12, h: 7 };
 
-/** JSON for Grafana's "Import dashboard". */
+/** Returns the JSON for Grafana's "Import dashboard" page. */
 export function grafanaDashboard(rules: Rules, target: ExportTarget): string {
   const queries = queriesOf(target);
   const datasource = { type: 'prometheus', uid: '$datasource' };

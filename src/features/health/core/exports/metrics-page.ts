@@ -1,4 +1,4 @@
-/** What servers do not tell Prometheus themselves, in its text format 0.0.4. */
+/** Formats the metrics that servers do not expose themselves, in the Prometheus text format 0.0.4. */
 
 import type { Alarm } from '../../contract.ts';
 import { valueOf, type MetricName } from '../metrics.ts';
@@ -20,7 +20,7 @@ function gauge(name: string, help: string, rows: readonly Row[]): string {
   return lines.length === 0 ? '' : `# HELP zooscope_${name} ${help}\n# TYPE zooscope_${name} gauge\n${lines.join('')}`;
 }
 
-/** The page of the last reading. What is not known has no line. */
+/** Formats the latest sample for a Prometheus scrape. Unknown values are omitted. */
 export function metricsPage(
   rules: Rules,
   { sample, status, states, probes, paths, busiest }: Evidence,

@@ -1,4 +1,4 @@
-/** The rules as Prometheus' alerting rules, under the names that a release gives its metrics. */
+/** Exports the alert rules as Prometheus alerting rules, using the metric names of a given ZooKeeper release. */
 
 import { releaseOrder } from '../checkup/known-faults.ts';
 import type { MetricName } from '../metrics.ts';
@@ -7,9 +7,12 @@ import { MINUTE, SECOND, type Unit } from '../units.ts';
 import { fillIn, type FindingCode, type FindingText } from '../messages/wording.ts';
 
 export interface ExportTarget {
-  /** Of the servers, as in `3.8`. */
+  /** The servers' ZooKeeper release, such as `3.8`. */
   readonly release: string;
-  /** Prometheus' job that scrapes them; that of `zooscope watch --listen` has `-zooscope` behind it. */
+  /**
+   * The Prometheus job that scrapes the servers. The job that scrapes Zooscope's own metrics has the same name with the
+   * suffix `-zooscope`.
+   */
   readonly job: string;
   readonly packetBytesMax: number;
 }
@@ -18,11 +21,11 @@ const quoted = (text: string): string => JSON.stringify(text);
 const ownOf = ({ job }: ExportTarget, name: string, more = ''): string =>
   `zooscope_${name}{job=${quoted(`${job}-zooscope`)}${more}}`;
 const hasProvider = ({ release }: ExportTarget): boolean => releaseOrder(release) >= releaseOrder('3.6');
-/** Before 3.6 servers have no page of their own, and exporters keep the names of mntr. */
+/** Servers before 3.6 have no Prometheus endpoint. Their exporters use the `mntr` names, which start with `zk_`. */
 const nameOf = (target: ExportTarget, name: string, more = ''): string =>
   `${hasProvider(target) ? '' : 'zk_'}${name}{job=${quoted(target.job)}${more}}`;
 
-/** A query for each metric that can be had of a release, in the metric's unit. */
+/** Returns a PromQL query for each metric that the release provides. Each query yields the metric's own unit. */
 export function queriesOf(target: ExportTarget): Partial<Record<MetricName, string>> {
   const of = (name: string, more = ''): string => nameOf(target, name, more);
   const rate = (name: string): string => `rate(${of(name)}[2m])`;
@@ -40,7 +43,7 @@ export function queriesOf(target: ExportTarget): Partial<Record<MetricName, stri
     disk: ownOf(target, 'disk_bytes'),
   };
   if (!hasProvider(target)) return always;
-  // 3.10 has version 1 of Prometheus' Java client, which renames counters and the JVM's figures.
+  // ZooKeeper 3.10 uses version 1 of the Prometheus Java client, which renames counters and JVM metrics.
   const renamed = releaseOrder(target.release) >= releaseOrder('3.10');
   const counter = (name: string): string => of(renamed ? `${name}_total` : name);
   const heap = (part: string): string =>
@@ -66,7 +69,8 @@ export function queriesOf(target: ExportTarget): Partial<Record<MetricName, stri
     packet: `100 * max by (job) (${write} > ${reply} or ${reply} or ${write}) / ${target.packetBytesMax}`,
     expired: `sum by (job) (increase(${counter('stale_sessions_expired')}${window}))`,
     elections: `floor(${elections})`,
-    // Our own server has no count of the fatal ones, and a sum with nothing is nothing.
+    // The embedded server has no unrecoverable_error_count. A sum with a missing series is empty, so the query falls
+    // back to the mismatches.
     errors: `(${mismatches} + increase(${counter('unrecoverable_error_count')}${window}) or ${mismatches})`,
   };
 }
@@ -138,7 +142,7 @@ function alertLines(
   ];
 }
 
-/** A file for `rule_files`. A rule that the release has no figures for stands there as a comment. */
+/** Returns a file for Prometheus's `rule_files`. A rule whose metric the release lacks is written as a comment. */
 export function prometheusRules(rules: Rules, target: ExportTarget): string {
   const builtIn = RULE_NAMES.filter((rule) => rules.settings[rule].on).flatMap((rule) => {
     const { limit, forMs } = rules.settings[rule];

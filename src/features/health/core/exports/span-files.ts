@@ -1,4 +1,4 @@
-/** A span of figures as a table: one row for each moment and server. */
+/** Exports a time range of metrics as a table, with one row per sample time and server. */
 
 import type { HealthSpan } from '../../contract.ts';
 import { METRIC_NAMES, METRICS, type MetricName } from '../metrics.ts';
@@ -24,7 +24,10 @@ function rowsOf({ points, servers, lines }: HealthSpan, timeText: TimeText): Cel
   );
 }
 
-/** What was not measured is an empty cell; no cell is a formula. */
+/**
+ * Formats the metrics as CSV. A missing value is an empty cell, and text is escaped so that a spreadsheet cannot run it
+ * as a formula.
+ */
 export function spanCsv(span: HealthSpan, timeText: TimeText): string {
   const cellOf = (cell: Cell): string =>
     typeof cell === 'string' ? `"${cell.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')}"` : String(cell ?? '');
@@ -33,7 +36,7 @@ export function spanCsv(span: HealthSpan, timeText: TimeText): string {
     .join('');
 }
 
-/** The same rows as objects, with the events. */
+/** Formats the metrics as JSON, with one object per row, and includes the events. */
 export function spanJson(span: HealthSpan, timeText: TimeText): string {
   const readings = rowsOf(span, timeText).map((row) =>
     Object.fromEntries(COLUMNS.map((column, index) => [column, row[index]])),

@@ -1,4 +1,7 @@
-/** What is remembered of one ensemble: every sample for a day, one for five minutes after that, and events. Bounded. */
+/**
+ * Stores an ensemble's metrics and events in bounded memory. Every sample is kept for a day, and older data is
+ * downsampled to five-minute intervals.
+ */
 
 import type { HealthEvent, HealthSpan } from '../../contract.ts';
 import { METRIC_NAMES, METRICS, rounded, type Sample } from '../metrics.ts';
@@ -17,7 +20,12 @@ const serversOf = (samples: readonly Sample[]): string[] => [
   ...new Set([...new Set(samples.map(({ servers }) => servers))].reverse().flat()),
 ];
 
-/** Several samples as one, at the time of the last. @param samples at least one @param servers all that they have */
+/**
+ * Aggregates several samples into one, which has the time of the last.
+ *
+ * @param samples At least one sample.
+ * @param servers Every server that occurs in the samples.
+ */
 function merge(samples: readonly Sample[], servers: readonly string[]): Sample {
   const merged = new Float64Array(servers.length * WIDTH);
   const counts = new Uint32Array(merged.length);
@@ -46,15 +54,19 @@ function dropBefore(list: { readonly atMs: number }[], oldestMs: number): void {
   list.splice(0, first < 0 ? list.length : first);
 }
 
-/** The samples and events of one ensemble, in the order of time. */
+/** The samples and events of one ensemble, in chronological order. */
 export class Timeline {
   readonly #raw: Sample[] = [];
   readonly #thin: Sample[] = [];
   readonly #events: HealthEvent[] = [];
-  /** The raw samples that no thin one stands for yet. */
+  /** The raw samples that have not been downsampled yet. */
   #open: Sample[] = [];
 
-  /** @returns the thin sample of the five minutes that have ended before this one, if they have */
+  /**
+   * Adds a raw sample.
+   *
+   * @returns The aggregate of the previous five-minute interval if this sample starts a new one, and otherwise null.
+   */
   add(sample: Sample): Sample | null {
     const own = this.#append(this.#raw, sample);
     const [first] = this.#open;
@@ -66,7 +78,7 @@ export class Timeline {
       dropBefore(this.#events, own.atMs - THIN_KEPT_MS);
     }
     this.#open.push(own);
-    // Samples that are read back from a disk have theirs already.
+    // Samples that are loaded from disk have already been downsampled.
     if (thin === null || this.#thin.findLast(({ atMs }) => atMs <= thin.atMs)?.atMs === thin.atMs) return null;
     this.addThin(thin);
     return thin;
@@ -81,7 +93,7 @@ export class Timeline {
     if (this.#events.push(event) > EVENTS_MAX) this.#events.shift();
   }
 
-  /** Since when there was neither a gap nor an alarm; null before the first sample. */
+  /** Returns the start of the current period without sampling gaps or alerts, or null if there are no samples. */
   quietSinceMs(): number | null {
     const isFirst = ({ joined }: Sample): boolean => !joined;
     const first = this.#raw.findLast(isFirst) ?? this.#thin.findLast(isFirst) ?? this.#thin[0];
@@ -90,7 +102,7 @@ export class Timeline {
       : Math.max(first.atMs, this.#events.findLast((event) => 'finding' in event)?.atMs ?? 0);
   }
 
-  /** What lies between two moments, thinned to about `pointsMax` points where there are more. */
+  /** Returns the metrics and events in a time range, downsampled to about `maxPoints` points if there are more. */
   span(fromMs: number, toMs: number, pointsMax: number): HealthSpan {
     const within = ({ atMs }: { readonly atMs: number }): boolean => atMs >= fromMs && atMs <= toMs;
     const rawFromMs = this.#raw[0]?.atMs ?? Infinity;
@@ -115,12 +127,15 @@ export class Timeline {
     return { fromMs, toMs, servers, points, lines, events: this.#events.filter(within) };
   }
 
-  /** In its place, also after the clock was set back. Equal lists of servers are kept once. */
+  /**
+   * Inserts a sample in time order, even if the clock was set back. Consecutive samples share their server list if it
+   * is equal.
+   */
   #append(list: Sample[], sample: Sample): Sample {
     const index = list.findLastIndex(({ atMs }) => atMs <= sample.atMs);
     const before = list[index]?.servers;
     const servers = before !== undefined && before.join() === sample.servers.join() ? before : sample.servers;
-    // Filled one by one, an array holds plain doubles and not an object for each.
+    // An array that is filled element by element stores unboxed doubles instead of one heap object per value.
     const values = new Array<number>(sample.values.length).fill(NaN);
     sample.values.forEach((value, at) => (values[at] = value));
     const own = {

@@ -1,4 +1,7 @@
-/** Each finding in English: what it is, why it matters, what to do next. The window has the same keys in its other languages. */
+/**
+ * The English text of each health finding: what it is, why it matters and what to do next. The UI's translations use
+ * the same keys.
+ */
 
 export const FINDINGS = {
   unreachable: {

@@ -1,4 +1,4 @@
-/** What the metrics are called in English. */
+/** The English name and unit label of each metric. */
 
 export const METRIC_WORDS = {
   latency: { name: 'Latency', unit: 'of a request' },

@@ -1,4 +1,4 @@
-/** The points of the check-up, in English: what holds where one is fine. */
+/** The English titles of the health checks. Each title states what is true if its check passes. */
 
 export const POINTS = {
   leader: 'There is one leader',
@@ -32,7 +32,7 @@ export const POINTS = {
   words: 'Servers tell their figures, settings and clients',
 };
 
-/** Why a point could not be checked. */
+/** The English explanations of why a check could not be completed. */
 export const REASONS = {
   noSession: 'there is no session to read nodes with',
   nodes: 'this connection could not read all the znodes that it needs',

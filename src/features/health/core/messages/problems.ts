@@ -1,4 +1,4 @@
-/** What should have stood in a line of rules, in English. */
+/** Describes in English what the parser expected in an invalid line of a rules file. */
 
 export const PROBLEMS = {
   rule: 'the name of a rule (zooscope rules lists them), or in, below, probe, webhook, command or desktop',

@@ -1,4 +1,7 @@
-/** Findings as sentences, for the window, the terminal and those who are sent alarms; and where each leads. */
+/**
+ * Formats health findings as text for the UI, the CLI and alert notifications, and links each finding to a view and to
+ * Apache's documentation.
+ */
 
 import type { Checkup, CheckupPoint, HealthFinding } from '../../contract.ts';
 import { formatConfidenceLabel, type Confidence } from '../../../../core/model/confidence.ts';
@@ -10,7 +13,7 @@ import { POINTS, REASONS, type PointName } from './points.ts';
 
 export type FindingCode = keyof typeof FINDINGS;
 
-/** The commands that Health sends to ClickHouse Keeper. All of them only read. */
+/** The four-letter commands that health monitoring sends to ClickHouse Keeper. All of them are read-only. */
 export const KEEPER_COMMANDS = 'srvr,mntr,lgif,conf,cons,dirs';
 
 const KEEPER_TEXTS: Partial<Record<FindingCode, Partial<FindingText>>> = KEEPER_FINDINGS;
@@ -18,7 +21,10 @@ const NAMED_MAX = 3;
 const listed = (names: readonly string[]): string =>
   names.slice(0, NAMED_MAX).join(', ') + (names.length > NAMED_MAX ? ', …' : '');
 
-/** What fills in the sentences of a finding. `server` is the worst, with the number of the others. */
+/**
+ * Returns the parameters for a finding's text templates. `server` is the worst affected server, followed by the number
+ * of other servers.
+ */
 export function paramsOf(
   { facts, servers, paths }: HealthFinding,
   nameOf = (server: string): string => server,
@@ -43,7 +49,7 @@ export interface FindingText {
   readonly next: string;
 }
 
-/** The English sentences of a code, filled in. */
+/** Fills in the English templates of a finding code. */
 export function fillIn(code: FindingCode, params: Readonly<Record<string, string>>): FindingText {
   const fill = (text: string): string =>
     oneLine(text.replace(/\{(\w+)\}/g, (_whole, name: string) => params[name] ?? ''));
@@ -51,7 +57,7 @@ export function fillIn(code: FindingCode, params: Readonly<Record<string, string
   return { title: fill(title), why: fill(why), next: fill(next) };
 }
 
-/** What it is, why it matters and what to do next, in English. */
+/** Returns a finding's English title, explanation and next step. */
 export const findingText = (finding: HealthFinding): FindingText =>
   fillIn(finding.code as FindingCode, paramsOf(finding));
 
@@ -92,7 +98,7 @@ const VIEWS = {
 const keyWith = <Key extends string>(table: Record<Key, readonly string[]>, entry: string): Key | undefined =>
   (Object.keys(table) as Key[]).find((key) => table[key].includes(entry));
 
-/** The view that shows a finding; `node` is the first of its paths. */
+/** Returns the view in which the user can investigate a finding. `node` means the znode at the finding's first path. */
 export const viewOf = ({ code }: HealthFinding): keyof typeof VIEWS | 'health' => keyWith(VIEWS, code) ?? 'health';
 
 const GUIDE = 'doc/r3.9.3/zookeeperAdmin.html';
@@ -114,23 +120,26 @@ const SOURCES: Record<string, PointName[]> = {
   'security.html': ['version'],
 };
 
-/** Where Apache's documentation speaks of a point or rule; null where it does not. */
+/** Returns the URL of Apache's documentation for a check or rule, or null if there is none. */
 export function sourceOf(point: string): string | null {
   const page = keyWith(SOURCES, point);
   return page === undefined ? null : `https://zookeeper.apache.org/${page}`;
 }
 
-/** Like `sourceOf`, but null for a finding about ClickHouse Keeper, to which Apache's documentation does not apply. */
+/**
+ * Like `getHealthCheckDocsUrl`, but returns null for a finding about ClickHouse Keeper, to which Apache's documentation
+ * does not apply.
+ */
 export const findSource = (point: string, { facts }: HealthFinding): string | null =>
   facts['product'] === 'keeper' ? null : sourceOf(point);
 
-/** The words of a report in one language. */
+/** Formats the parts of a health check report in one language. */
 export interface ReportWords {
   readonly heading: (state: CheckupPoint['state']) => string;
-  /** What holds where the point is fine. */
+  /** Returns the check's title, which states what is true if the check passes. */
   readonly point: (point: PointName) => string;
   readonly notKnown: (point: string, reason: keyof typeof REASONS, needs: string) => string;
-  /** The label after a statement, with a leading space. It is empty for a confirmed one. */
+  /** Returns the confidence label that follows a statement, with a leading space. It is empty for `confirmed`. */
   readonly confidence: (confidence: Confidence) => string;
   readonly finding: (finding: HealthFinding) => FindingText;
 }
@@ -143,7 +152,7 @@ export const HEADINGS = {
   fine: 'Fine',
 };
 
-/** Why a check is unknown, in English. */
+/** Explains in English why the result of a check is unknown. */
 export const formatReason = (reason: keyof typeof REASONS, needs = ''): string =>
   REASONS[reason].replace('{needs}', needs);
 
@@ -155,14 +164,17 @@ const ENGLISH: ReportWords = {
   finding: findingText,
 };
 
-/** The line of a point without findings. One that was not checked must not read as an assurance. */
+/**
+ * Formats a check that has no findings. A check with an unknown result is worded so that it cannot be mistaken for a
+ * pass.
+ */
 export function pointText({ point, reason, needs = '', confidence }: CheckupPoint, words: ReportWords): string {
   const holds = words.point(point as PointName);
   if (reason === undefined) return holds + words.confidence(confidence);
   return words.notKnown(holds.charAt(0).toLowerCase() + holds.slice(1), reason, needs);
 }
 
-/** A check-up as plain text, the worst first. */
+/** Formats a health check report as plain text, with the most severe results first. */
 export function reportText({ points }: Checkup, words = ENGLISH): string {
   const linesOf = (checked: CheckupPoint): string[] => {
     const { point, findings } = checked;

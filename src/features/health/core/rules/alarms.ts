@@ -1,6 +1,7 @@
 /**
- * From broken rules to alarms. Must hold: an alarm comes only after its duration, is told once and ended once; what
- * cannot be seen just now is not called over; a symptom is not told beside its cause.
+ * Turns rule violations into alerts. An alert fires only after its rule's duration, and is notified once when it fires
+ * and once when it resolves. It does not resolve merely because it cannot be measured, and it is suppressed while an
+ * alert for its cause is firing.
  */
 
 import type { Alarm, AlarmNews } from '../../contract.ts';
@@ -8,10 +9,15 @@ import { MINUTE, SECOND } from '../units.ts';
 import { breachesOf, isHidden, isUnmeasured, type Breach, type Evidence } from './breaches.ts';
 import { RULES, type RuleRow, type Rules } from './rules.ts';
 
-/** An alarm ends when its rule has held for so long: what comes and goes is one alarm. */
+/**
+ * An alert resolves only after its rule has been satisfied for this long, so that a flapping problem raises one alert.
+ */
 const SETTLE_MS = 20 * SECOND;
 const UNMEASURED_MS = 10 * MINUTE;
-/** One slow write now and another much later are not a disk that was slow all the while. */
+/**
+ * A pending alert is dropped sooner if it has no measurements. Two slow writes that are far apart do not show that the
+ * disk was slow in between.
+ */
 const UNMEASURED_PENDING_MS = MINUTE;
 
 interface Tracked {
@@ -19,26 +25,29 @@ interface Tracked {
   readonly sinceMs: number;
   seenMs: number;
   firing: boolean;
-  /** As people were told it: its end has the same words. */
+  /** The alert as it was notified. The notification of its resolution uses the same text. */
   told: Alarm | null;
 }
 
 export interface AlarmChanges {
-  /** What began and ended. */
+  /** The alerts that fired or resolved. */
   readonly changes: AlarmNews[];
-  /** What people are to be told now. */
+  /** The transitions for which notifications must be sent now. */
   readonly news: AlarmNews[];
 }
 
 const rowOf = ({ rule }: Breach): Partial<RuleRow> => (rule === 'path' ? {} : RULES[rule]);
 
-/** The alarms of one ensemble. */
+/** Tracks the pending and firing alerts of one ensemble. */
 export class Alarms {
   readonly #tracked = new Map<string, Tracked>();
   readonly #silences = new Map<string, number>();
   #leader: string | null = null;
 
-  /** The worst first, then the oldest; without a leader nothing else matters. */
+  /**
+   * The firing alerts, most severe first and then oldest first. An unreachable or leaderless ensemble ranks above
+   * everything else.
+   */
   get firing(): Alarm[] {
     const rank = ({ rule, tone }: Alarm): number =>
       rule === 'unreachable' ? 0 : rule === 'leader' ? 1 : tone === 'wrong' ? 2 : 3;
@@ -54,13 +63,15 @@ export class Alarms {
       .map((each) => this.#alarmOf(each));
   }
 
-  /** Nobody is told of this alarm until then, also if it ends and comes back. Null ends the silence. */
+  /**
+   * Suppresses notifications for an alert until `untilMs`, even if it resolves and fires again. Null ends the silence.
+   */
   silence(key: string, untilMs: number | null): void {
     if (untilMs === null) this.#silences.delete(key);
     else if (this.#tracked.has(key)) this.#silences.set(key, untilMs);
   }
 
-  /** Takes one reading. */
+  /** Evaluates the rules against a new sample and updates the alerts. */
   judge(rules: Rules, evidence: Evidence): AlarmChanges {
     const { atMs, joined, leader } = evidence.sample;
     this.#leader = leader;
@@ -92,7 +103,7 @@ export class Alarms {
     return out;
   }
 
-  /** In place of a reading, of an ensemble that is not meant to run: nothing is wrong with it. */
+  /** Resolves all alerts. Call it instead of `evaluate` for an ensemble that was stopped on purpose. */
   endAll(atMs: number): AlarmChanges {
     const out: AlarmChanges = { changes: [], news: [] };
     for (const tracked of this.#tracked.values()) this.#end(tracked, atMs, out);
@@ -106,7 +117,10 @@ export class Alarms {
     if (tracked.told) out.news.push(end);
   }
 
-  /** A cause explains what is wrong with its own servers, and at the leader what is with any. */
+  /**
+   * Returns whether an alert for one of the rule's causes is firing, either on one of the same servers or on the
+   * leader.
+   */
   #isExplained(breach: Breach): boolean {
     return (rowOf(breach).causes ?? []).some((rule) => {
       const cause = this.#tracked.get(rule);
@@ -124,7 +138,7 @@ export class Alarms {
   }
 }
 
-/** Whether what was not seen in this reading is kept all the same. */
+/** Returns whether an alert should be kept although its rule is not violated in this sample. */
 function mayLast({ breach, seenMs, firing }: Tracked, rules: Rules, evidence: Evidence): boolean {
   const {
     rule,

@@ -1,4 +1,4 @@
-/** Which rules are broken at one moment. How long they have been is the matter of alarms.ts. */
+/** Finds the alert rules that are violated in one sample. `AlertTracker` tracks how long the violations last. */
 
 import type { ClusterStatus, ServerStatus } from '../../../../app/contract/cluster.ts';
 import type { HealthFinding } from '../../contract.ts';
@@ -25,20 +25,25 @@ export interface Breach {
   readonly finding: HealthFinding;
 }
 
-/** `refused`: the server's answer to the probe's write, which says nothing of its health. */
+/**
+ * The result of a write probe. `refused` means that the server rejected the write, which says nothing about its health.
+ */
 export type ProbeResult =
   | { readonly kind: 'delivered'; readonly ms: number }
   | { readonly kind: 'failed' }
   | { readonly kind: 'refused'; readonly reason: string };
 
-/** `found`: the nodes that count, or offend; `paths`: the first of them; `unchecked`: why not all could be looked at. */
+/**
+ * The result of evaluating a path rule. `found` counts the matching or offending znodes, and `paths` lists the first
+ * few. `unchecked` says why some znodes could not be examined.
+ */
 export interface PathResult {
   readonly found: number;
   readonly paths: readonly string[];
-  /** It is from before an outage: its alarm stays as it was, but it is no figure of now. */
+  /** Set if the result dates from before an outage. Its alert keeps its state, but the count is not a current value. */
   readonly stale?: true;
   readonly unchecked: string | null;
-  /** The rule's own node does not exist. */
+  /** Set if the znode at the rule's path does not exist. */
   readonly missing?: true;
 }
 
@@ -48,21 +53,23 @@ export interface BusiestClient {
   readonly perSecond: number;
 }
 
-/** All that rules are about. */
+/** The data against which alert rules are evaluated. */
 export interface Evidence extends Pick<Reading, 'status' | 'health' | 'states'> {
-  /** The servers in the reading before this one. */
+  /** The servers' status in the previous poll. */
   readonly previous: readonly ServerStatus[];
   readonly sample: Sample;
-  /** The samples of the rules' window, this one among them. */
+  /** The samples in the last ALERT_RULE_WINDOW_MS, including the current one. */
   readonly recent: readonly Sample[];
-  /** By server. */
+  /** The results of the write probe, keyed by server. */
   readonly probes: ReadonlyMap<string, ProbeResult>;
-  /** By the rule's text. */
+  /** The results of the path rules, keyed by each rule's text. */
   readonly paths: ReadonlyMap<string, PathResult>;
   readonly busiest: BusiestClient | null;
 }
 
-/** These findings always rest on an assumption. Others are confirmed unless their caller lowers the confidence. */
+/**
+ * These findings always depend on an assumption. All others are confirmed unless the caller lowers their confidence.
+ */
 const INFERRED_CODES: ReadonlySet<FindingCode> = new Set([
   // Servers do not report jute.maxbuffer, so the limit is the connection's setting.
   'packet',
@@ -98,11 +105,11 @@ export function tagProduct(finding: HealthFinding, { isKeeper }: ClusterStatus):
   return isKeeper === true ? { ...finding, facts: { ...finding.facts, product: 'keeper' } } : finding;
 }
 
-/** Causes before their symptoms. */
+/** Returns the violations, with causes listed before their symptoms. */
 export function breachesOf(rules: Rules, evidence: Evidence): Breach[] {
   const builtIn = RULE_NAMES.filter((rule) => rules.settings[rule].on).flatMap((rule) => {
     const setting = rules.settings[rule];
-    // Each server has its own time to be down: in a rolling restart one always is.
+    // Each server's downtime is tracked separately, because some server is always down during a rolling restart.
     const keyOf = ({ code, servers }: HealthFinding): string =>
       rule === 'down' || code === 'probeFailed' ? [rule, ...servers].join(' ') : code === 'diverged' ? code : rule;
     return findingsOf(rule, setting, evidence).map((finding): Breach => ({
@@ -121,7 +128,10 @@ export function breachesOf(rules: Rules, evidence: Evidence): Breach[] {
 
 const isUnreached = ({ health }: Evidence): boolean => ['none', 'singleDown', 'singleHangs'].includes(health.verdict);
 
-/** Whether a breach that is not seen any more may only be hidden: that is no end of it. */
+/**
+ * Returns whether a violation that is no longer observed may only be masked by an outage, so that its alert must not
+ * resolve.
+ */
 export function isHidden({ rule, finding }: Breach, evidence: Evidence): boolean {
   if (finding.code === 'diverged') return mayStillDiverge(finding, evidence);
   return (
@@ -136,7 +146,10 @@ function mayStillDiverge({ servers }: HealthFinding, { status, previous, states 
   return servers.some(isMissing) || compareNodeCounts(status.servers, previous).kind === 'incomparable';
 }
 
-/** Whether the servers of a breach gave no figure this time, as one that had nothing to write gives none for its disk. */
+/**
+ * Returns whether the affected servers have no value for the rule's metric in this sample. For example, a server with
+ * nothing to write has no fsync time.
+ */
 export function isUnmeasured({ rule, finding: { code, servers } }: Breach, { sample, probes }: Evidence): boolean {
   const metric = rule === 'path' || code === 'diverged' ? undefined : RULES[rule].metric;
   if (metric === undefined || servers.length === 0 || (metric === 'probe' && probes.size === 0)) return false;
@@ -172,7 +185,7 @@ function findingsOf(rule: RuleName, { limit }: RuleSetting, evidence: Evidence):
 }
 
 function leaderFindings({ health, status }: Evidence): HealthFinding[] {
-  // Of a server that is asked alone, `up` tells whether it serves.
+  // For a single server, `health.up` counts it only if it is serving, but a leaderless server is still running.
   const running = health.verdict === 'singleLeaderless' ? 1 : health.up;
   if (isLeaderless(health))
     return [{ ...findingOf('noLeader', 'wrong', [], { up: running, all: health.all }), confidence: health.confidence }];
@@ -192,7 +205,7 @@ function leaderFindings({ health, status }: Evidence): HealthFinding[] {
   ];
 }
 
-/** @returns null if the servers could not be compared */
+/** @returns The findings, or null if the servers could not be compared. */
 export function findDivergence({ status, previous }: Evidence): HealthFinding[] | null {
   const result = compareNodeCounts(status.servers, previous);
   if (result.kind !== 'different') return result.kind === 'equal' ? [] : null;
@@ -241,7 +254,7 @@ function probeFindings(limit: number, evidence: Evidence): HealthFinding[] {
   return [...failed, ...limitFindings('probeSlow', RULES.delivery, limit, evidence)];
 }
 
-/** One finding for all servers that are beyond the limit, the worst first. */
+/** Returns one finding for all servers that exceed the limit, with the worst server first. */
 function limitFindings(
   code: FindingCode,
   { metric, tone }: RuleRow,
@@ -255,7 +268,8 @@ function limitFindings(
     for (const each of recent) for (const server of each.servers) value += valueOf(each, server, metric) || 0;
     return value > limit ? [findingOf(code, tone, [], { value, limit, unit })] : [];
   }
-  // Errors are counted until a server ends: one that it got over long ago would hide the next.
+  // Error counters only reset when a server restarts. Count only the increase within the window, so that an old error
+  // does not mask a new one.
   const old = (server: string): number[] =>
     metric === 'errors' ? recent.map((each) => valueOf(each, server, metric)).filter((count) => count >= 0) : [];
   const of = (server: string): number => valueOf(sample, server, metric) - (old(server).sort((a, b) => a - b)[0] ?? 0);
@@ -263,7 +277,7 @@ function limitFindings(
   return beyond[0] === undefined ? [] : [findingOf(code, tone, beyond, { value: of(beyond[0]), limit, unit })];
 }
 
-/** @returns null where the rule holds, or has not been looked at */
+/** @returns Null if the rule is satisfied or has not been evaluated. */
 export function pathFinding(
   { text, path, demand, count }: PathRule,
   result: PathResult | undefined,

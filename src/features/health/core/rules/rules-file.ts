@@ -1,4 +1,7 @@
-/** Rules as text, one a line (docs/alarm-rules.md). What a file does not name stays as it is by default. */
+/**
+ * Parses and formats alert rules as text, with one rule per line. A rule that the text does not mention keeps its
+ * default.
+ */
 
 import { decodeTextFile, findGarbledLines } from '../../../../core/base/text-file.ts';
 import { parseFilter } from '../../../../core/filter/parse-filter.ts';
@@ -19,7 +22,7 @@ import {
 
 export const PATH_RULES_MAX = 50;
 export const RECEIVERS_MAX = 10;
-/** Of a file; whoever reads one looks to it. */
+/** The maximum size of a rules file. The code that reads the file must enforce it. */
 export const RULES_BYTES_MAX = 200_000;
 const LINE_LENGTH_MAX = 2_000;
 /** Version 2 adds webhook formats. Rules that use none are written as version 1, which older releases can read. */
@@ -28,9 +31,9 @@ const VERSIONS = ['1', '2'];
 type Problem = keyof typeof PROBLEMS;
 
 export interface RulesProblem {
-  /** From 1. */
+  /** The one-based line number. */
   readonly line: number;
-  /** What should have stood there: of a rule, or of its filter. */
+  /** What the parser expected, either in the rule or in its filter. */
   readonly expected: Problem | { readonly filter: keyof typeof EXPECTED };
 }
 
@@ -47,12 +50,14 @@ function refuse(expected: RulesProblem['expected']): never {
   throw new Refusal(expected);
 }
 
-/** In English; the line itself is left out, since a webhook's address is a secret. */
+/**
+ * Formats a problem in English. The line's text is omitted, because it may contain a webhook URL, which is a secret.
+ */
 export function problemText({ line, expected }: RulesProblem): string {
   return `line ${line}: expected ${typeof expected === 'string' ? PROBLEMS[expected] : EXPECTED[expected.filter]}`;
 }
 
-/** Reads rules. A line with a problem has no effect. Never throws. */
+/** Parses alert rules and never throws. An invalid line is reported in `problems` and otherwise ignored. */
 export function parseRules(text: string): { readonly rules: Rules; readonly problems: readonly RulesProblem[] } {
   let rules = DEFAULT_RULES;
   const problems: RulesProblem[] = [];
@@ -69,18 +74,18 @@ export function parseRules(text: string): { readonly rules: Rules; readonly prob
   return { rules, problems };
 }
 
-/** The same for a file, in whatever an editor saved it. */
+/** Parses the bytes of a rules file after detecting their text encoding. */
 export function parseRulesFile(bytes: Uint8Array): ReturnType<typeof parseRules> {
   const file = decodeTextFile(bytes);
   const garbled = new Set(findGarbledLines(file));
-  // A garbled path would match no znode, so its rule would never raise an alarm.
+  // A path with encoding errors would match no znode, so its rule would never raise an alert.
   const lines = file.text.split(/\r\n|\r|\n/).map((line, index) => (garbled.has(index + 1) ? '' : line));
   const { rules, problems } = parseRules(lines.join('\n'));
   const encodingProblems = [...garbled].map((line): RulesProblem => ({ line, expected: 'encoding' }));
   return { rules, problems: [...problems, ...encodingProblems].sort((a, b) => a.line - b.line) };
 }
 
-/** Whether it names a program within its folder. */
+/** Returns whether the text is a plain file name, which cannot refer to a program outside the commands folder. */
 const isCommandName = (text: string): boolean => /^\w[\w.-]*$/.test(text);
 
 function readLine(line: string, rules: Rules): Partial<Rules> {
@@ -145,7 +150,8 @@ function readPathRule(text: string): Omit<PathRule, 'text' | 'deep'> {
   const [, path = '', plain, bound = '', count = '0', words = ''] =
     /^("[^"]*"|'[^']*'|\S+)\s+(?:(only|never)|at\s+(least|most)\s+(\S+))(?:\s(.*))?$/i.exec(rest) ?? refuse('demand');
   if (plain !== undefined && words.trim() === '') refuse({ filter: 'condition' });
-  // After a number people say what they count; the filter would take it for a name.
+  // Users often write a noun after the count, as in "at least 3 nodes". Remove it, or the filter would treat it as a
+  // znode name.
   const { filter, problem } = parseFilter(
     plain === undefined ? words.replace(/^\s*(?:z?nodes?(?=\s|$)|child(?:ren)?$)/i, '') : words,
   );
@@ -167,7 +173,12 @@ function settingLines(name: RuleName, { on, limit, forMs }: RuleSetting): string
   ];
 }
 
-/** As `parseRules` reads them. @param whole also what is as by default, which then no longer follows later releases */
+/**
+ * Formats rules in the syntax that `parseAlertRules` accepts.
+ *
+ * @param includeDefaults Also writes the rules that have default values, which pins them if a later release changes the
+ *   defaults.
+ */
 export function formatRules(rules: Rules, whole: boolean): string {
   const settings = RULE_NAMES.flatMap((name) => {
     const [usual] = settingLines(name, DEFAULT_RULES.settings[name]);

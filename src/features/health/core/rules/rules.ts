@@ -1,36 +1,40 @@
-/** The rules that hold without any set-up, and what a person may make of them. */
+/** Defines the built-in alert rules and the settings with which a user can customize them. */
 
 import type { Filter } from '../../../../core/filter/filter.ts';
 import type { MetricName } from '../metrics.ts';
 import { MINUTE, SECOND, type Unit } from '../units.ts';
 
-/** Elections, errors and expired sessions are counted over this long. */
+/** Elections, errors and expired sessions are counted over this time window. */
 export const WINDOW_MS = 15 * MINUTE;
 
 export interface RuleRow {
   readonly tone: 'wrong' | 'risky';
-  /** So long it has to last. */
+  /** How long the rule must be violated before its alert fires. */
   readonly forMs: number;
-  /** Left out: it is so or not. */
+  /** The default threshold. Absent for a rule that tests a yes-or-no condition. */
   readonly limit?: readonly [value: number, unit: Unit];
-  /** The figure that is compared with the limit. */
+  /** The metric that is compared with the threshold. */
   readonly metric?: MetricName;
-  /** A lull that is no longer neither begins its duration anew nor ends its alarm. */
+  /** A recovery shorter than this neither restarts the rule's duration nor resolves its alert. */
   readonly lullMs?: number;
-  /** Rules whose alarm says the same better: beside theirs, its own is not raised. */
+  /**
+   * The rules that detect possible causes of this problem. While one of their alerts is firing, this rule's alert is
+   * suppressed.
+   */
   readonly causes?: readonly string[];
 }
 
 const NOISY = { tone: 'wrong', lullMs: 20 * SECOND } as const;
 
-/** Causes stand before their symptoms, and need less time. */
+/** Causes are listed before their symptoms and have shorter durations, so that they fire first. */
 const TABLE = {
   unreachable: { tone: 'wrong', forMs: MINUTE },
   leader: { tone: 'wrong', forMs: 15 * SECOND },
   down: { tone: 'wrong', forMs: MINUTE },
   elections: { tone: 'wrong', forMs: 0, limit: [3, 'count'], metric: 'elections' },
   errors: { tone: 'wrong', forMs: 0, limit: [0, 'count'], metric: 'errors' },
-  // The time of one, not their share of all time: a busy server with a good disk is in fsync nearly always.
+  // The rule uses the duration of one fsync, not the share of time spent in fsync. A busy server is almost always in
+  // fsync, even with a fast disk.
   fsync: { ...NOISY, forMs: 2 * MINUTE, limit: [100, 'ms'], metric: 'fsync' },
   flood: { tone: 'risky', forMs: 2 * MINUTE, limit: [2_000, 'count'], lullMs: 40 * SECOND },
   outstanding: { ...NOISY, forMs: 3 * MINUTE, limit: [50, 'count'], metric: 'outstanding', causes: ['fsync', 'flood'] },
@@ -57,7 +61,7 @@ const TABLE = {
 export type RuleName = keyof typeof TABLE;
 export const RULES: Readonly<Record<RuleName, RuleRow>> = TABLE;
 export const RULE_NAMES = Object.keys(TABLE) as readonly RuleName[];
-/** Their alarms say what the sentence on an ensemble's health says, too. */
+/** The alerts of these rules repeat what the summary of an ensemble's health already says. */
 export const AVAILABILITY_RULES: readonly string[] = ['unreachable', 'leader', 'down'];
 
 export interface RuleSetting {
@@ -66,30 +70,30 @@ export interface RuleSetting {
   readonly forMs: number;
 }
 
-/** What has to hold of the nodes below a path. */
+/** A user-defined condition on the znodes below a path. */
 export interface PathRule {
-  /** Its line, which is also its name. */
+  /** The rule's line in the rules file, which also identifies the rule. */
   readonly text: string;
   readonly path: string;
-  /** False: only the children. */
+  /** Whether the rule applies to all descendants instead of only the children. */
   readonly deep: boolean;
   readonly demand: 'only' | 'never' | 'at least' | 'at most';
-  /** 0 for `only` and `never`. */
+  /** The count for `at least` and `at most`. Zero for `only` and `never`. */
   readonly count: number;
   readonly filter: Filter;
   readonly forMs: number;
 }
 
-/** Everything that a file of rules says. */
+/** The complete content of a rules file: alert rules, the write probe and the notification receivers. */
 export interface Rules {
   readonly settings: Readonly<Record<RuleName, RuleSetting>>;
   readonly paths: readonly PathRule[];
-  /** The node below which the probe may write; null: it may not. */
+  /** The znode below which the write probe may write, or null if the probe is disabled. */
   readonly probe: string | null;
   readonly desktop: boolean;
-  /** Each as `formatWebhook` writes it. */
+  /** The webhooks, each in the form that `formatWebhook` returns. */
   readonly webhooks: readonly string[];
-  /** Names of programs in the folder for them. */
+  /** The names of the programs to run for an alert, which must be in the `alarm-commands` folder. */
   readonly commands: readonly string[];
 }
 

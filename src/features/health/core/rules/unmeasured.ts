@@ -1,4 +1,4 @@
-/** Finds the rules that cannot fire, so that "no alarm" is not mistaken for "no problem". */
+/** Finds the rules that cannot fire, so that "no alert" is not mistaken for "no problem". */
 
 import type { ServerStatus } from '../../../../app/contract/cluster.ts';
 import { valueOf, type MetricName } from '../metrics.ts';
@@ -7,9 +7,9 @@ import type { Evidence } from './breaches.ts';
 import { RULE_NAMES, type RuleName, type Rules } from './rules.ts';
 
 /**
- * The enabled rules whose metric no serving server reports.
+ * Lists the enabled rules whose metric no serving server reports.
  *
- * @param hasResources whether memory and disk, which are read less often, have been read yet
+ * @param hasResources Whether memory and disk usage, which are polled less often, have been read yet.
  */
 export function listUnmeasuredRules(rules: Rules, { status, sample }: Evidence, hasResources: boolean): RuleName[] {
   const lacks = (metric: MetricName, { server }: ServerStatus): boolean =>

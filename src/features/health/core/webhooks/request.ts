@@ -57,7 +57,7 @@ function buildTeamsBody(text: string): unknown {
   };
 }
 
-/** @param alert the documented JSON body; the chat formats send only its `text` */
+/** @param alert The body for the `json` format. The chat formats send only its `text`. */
 export function buildWebhookRequest(
   { url, format, secret }: Webhook,
   alert: { readonly text: string },

@@ -1,4 +1,6 @@
-/** Decides whether a webhook accepted an alert. Several chat services reject one with status 200. */
+/**
+ * Determines whether a webhook accepted an alert. Several chat services respond with status 200 even if they reject it.
+ */
 
 import { oneLine } from '../../../../core/model/visible-text.ts';
 import { getWebhookHost, type Webhook, type WebhookFormat } from './webhook.ts';
@@ -12,7 +14,7 @@ export interface WebhookResponse {
 type JsonObject = Readonly<Record<string, unknown>>;
 
 const MESSAGE_MAX_LENGTH = 200;
-/** Shorter parts of a URL are ordinary words, such as `hooks`. */
+/** Shorter parts of a URL are not masked, because they are ordinary words such as `hooks`. */
 const TOKEN_MIN_LENGTH = 8;
 
 /** These services confirm every message with a code, which is 0 for success. */
@@ -78,7 +80,7 @@ function findProblem(format: WebhookFormat, { status, body }: WebhookResponse): 
   return code === 0 || code === '0' ? null : `it responded with ${describeError(code, json)}`;
 }
 
-/** A service may quote the request in its error message. */
+/** Masks the webhook's secret and URL tokens, because a service may quote the request in its error message. */
 function maskCredentials(text: string, webhook: Webhook): string {
   const parts = webhook.url.replace(getWebhookHost(webhook), '').split(/[/?&=#:@]/);
   const tokens = parts.filter((part) => part.length >= TOKEN_MIN_LENGTH && part !== 'access_token');

@@ -1,4 +1,4 @@
-/** A webhook as the alert rules write it: `URL`, `URL FORMAT` or `URL FORMAT secret SECRET`. */
+/** Parses and formats a webhook in the syntax of the alert rules: `URL`, `URL FORMAT` or `URL FORMAT secret SECRET`. */
 
 export const WEBHOOK_FORMATS = ['json', 'dingtalk', 'feishu', 'wecom', 'teams'] as const;
 export type WebhookFormat = (typeof WEBHOOK_FORMATS)[number];

@@ -1,4 +1,4 @@
-/** The findings of alarms and of the check-up. */
+/** Messages for the findings that health alerts and the check-up report. */
 
 import type { FINDINGS } from '../../core/messages/findings.ts';
 import type { KEEPER_FINDINGS } from '../../core/messages/keeper-findings.ts';

@@ -1,4 +1,7 @@
-/** The lanes in English, for window and terminal. `{server}` is whose event it is; the other names are filled in by `narrator.ts`. */
+/**
+ * English messages for the Lab's timeline, used by the UI and the CLI. `{server}` is the server that reported the
+ * event. TimelineNarrator fills in all placeholders.
+ */
 
 export const en = {
   server: 'Server {id}',

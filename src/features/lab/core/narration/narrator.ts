@@ -1,4 +1,4 @@
-/** Marks in words: a sentence for each, and a label for the drawing. It says nothing that is not in the events. */
+/** Describes each timeline mark with a sentence and a short label. The text states only what the events show. */
 
 import type { Change, LabEvent, LabEventOf } from '../../../../core/model/server-events.ts';
 import { counterOf, epochOf } from '../../../../core/model/zxid.ts';
@@ -9,15 +9,15 @@ import type { LaneWords } from './en.ts';
 type Params = Readonly<Record<string, unknown>>;
 const NAMED = 8;
 const LABEL_CHARS = 30;
-/** They are many, and the legend tells them by their strokes. */
+/** These packets are too frequent to label. The legend identifies them by line style. */
 const UNLABELLED: ReadonlySet<string> = new Set(['NOTIFICATION', 'PROPOSAL', 'ACK', 'COMMIT', 'REQUEST', 'REVALIDATE']);
-/** Chinese has a blank beside a Latin name, and none beside a Chinese one. */
+/** Chinese text has a space next to a Latin name, but not next to a Chinese name. This matches the spaces to remove. */
 const HAN_BLANK = /(?<=\p{Script=Han}) (?=服务器|会话|其他|本窗口)|(?<=服务器|本窗口) (?=\p{Script=Han})/gu;
 
-/** `create2` is a create that is answered with a stat. */
+/** Shows `create2` as `create`. The only difference is that its reply includes a stat. */
 const plainOp = (op = ''): string => op.replace(/2$/, '');
 
-/** Curator's recipes, kazoo's and ours put a UUID before the name of a node. */
+/** Curator, kazoo and our own recipes prefix znode names with a UUID, which is too long to display. */
 const withoutIds = (text: string): string => text.replace(/_c_[\da-f-]{36}-|\b[\da-f]{32}(?=__)/g, '…');
 
 export class Narrator {
@@ -25,10 +25,10 @@ export class Narrator {
   readonly #sessions: Readonly<Record<string, string>>;
   readonly #proposed: readonly LabEventOf<'proposed'>[];
   readonly #committed: ReadonlyMap<string, LabEventOf<'quorum'>>;
-  /** Zxids that reached a second server. */
+  /** The zxids of the proposals that reached at least one other server. */
   readonly #shared: ReadonlySet<string | undefined>;
 
-  /** @param sessions what to call them */
+  /** @param sessions Maps each session id to its display name. */
   constructor(words: LaneWords, events: readonly LabEvent[], sessions: Readonly<Record<string, string>>) {
     this.#words = words;
     this.#sessions = sessions;
@@ -39,10 +39,10 @@ export class Narrator {
     this.#committed = new Map(events.filter((event) => event.kind === 'quorum').map((event) => [event.zxid, event]));
   }
 
-  /** Whether it belongs to the short account of a run. */
+  /** Whether the mark belongs in the short summary of a run. */
   isNews({ event }: Mark): boolean {
     if (event.kind === 'proposed') return !this.#committed.has(event.zxid);
-    // Not the mere coming and going of strangers, among them the sessions by which the lab looks at the tree.
+    // Omit the opening and closing of external sessions, including those that the Lab uses to inspect the tree.
     if (event.kind === 'quorum')
       return Boolean(event.path) || event.op?.endsWith('Session') !== true || (event.session ?? '') in this.#sessions;
     return isTurn(event) || event.kind === 'said' || event.kind === 'watch';
@@ -97,7 +97,7 @@ export class Narrator {
     );
   }
 
-  /** Empty where a mark goes without. */
+  /** Returns the short label that is drawn next to a mark, or an empty string if the mark has none. */
   label({ event }: Mark): string {
     if (event.kind === 'sent' && event.cut === true && event.packet === 'PROPOSAL') return this.#say('label.cut', {});
     if (event.kind === 'sent')
@@ -116,7 +116,8 @@ export class Narrator {
     const sinceThen = [...this.#committed.values()].filter(
       (each) => BigInt(each.zxid) > had && BigInt(each.zxid) <= gets,
     );
-    // A SNAP does not say what goes: sure is only what no other server ever got.
+    // A SNAP does not say which transactions the peer discards. Only those that never reached another server are
+    // certainly lost.
     const isGone = (each: LabEventOf<'proposed'>): boolean =>
       how === 'TRUNC'
         ? BigInt(each.zxid) > gets
@@ -125,7 +126,8 @@ export class Narrator {
       (each) => each.at < at && epochOf(BigInt(each.zxid)) === epochOf(had) && BigInt(each.zxid) <= had && isGone(each),
     );
     const lost = gone.length === 0 ? '' : this.#list('discarded', gone, gone.length) + this.#say('lostForGood', {});
-    // LearnerHandler.queueCommittedProposals: no TRUNC where the leader's next transaction is of another epoch.
+    // The leader cannot send TRUNC if its next transaction belongs to another epoch
+    // (LearnerHandler.queueCommittedProposals).
     const astray = how === 'SNAP' && gone.length > 0 && epochOf(gets) > epochOf(had);
     return (
       say(`catchUp.${astray ? 'astray' : how === 'DIFF' && count === 0 ? 'none' : how}`) +
@@ -148,7 +150,7 @@ export class Narrator {
   }
 
   #change({ op = '', path = '', session }: Change): string {
-    // A write that the leader refuses takes a zxid as any other.
+    // A write that the leader rejects still consumes a zxid.
     if (op === 'error') return this.#say('refusal', { client: this.#client(session) });
     if (op === 'multi' && path !== '') return this.#say('multi', { path });
     if (!op.endsWith('Session')) return `${plainOp(op)} ${path}`.trimEnd();

@@ -1,4 +1,4 @@
-/** The lanes in Chinese. */
+/** Chinese messages for the Lab's timeline. */
 
 import type { LaneWords } from './en.ts';
 

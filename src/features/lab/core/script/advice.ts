@@ -1,11 +1,13 @@
-/** What to tell of a line that fits no form: the line that was probably meant, or else the nearest forms. */
+/**
+ * Suggests a fix for a script line that cannot be parsed: either the corrected line, or the most similar syntax forms.
+ */
 
 import type { CommandWord } from '../../../../core/model/command-words.ts';
 import { guestOf, type Step } from './forms.ts';
 import { matchStep, PATTERNS, VERBS, type Place } from './match.ts';
 
 const FORMS_OFFERED = 3;
-/** No form has more, unless it ends with a command. */
+/** No syntax form has more words than this, except those that end with an external command. */
 const WORDS_LOOKED_AT = 12;
 
 const EXPLAINED = {
@@ -32,7 +34,10 @@ const EXPECT_WORDS = [
   'exits',
 ];
 
-/** Whether so many slips at most make one of the other: a letter more, less or wrong, or two changed round. */
+/**
+ * Whether at most `maxEdits` edits turn `a` into `b`. An edit inserts, deletes or replaces a letter, or swaps two
+ * adjacent letters.
+ */
 function within(slips: number, a: string, b: string): boolean {
   if (a === b) return true;
   if (slips === 0 || Math.abs(a.length - b.length) > slips) return false;
@@ -46,14 +51,14 @@ function within(slips: number, a: string, b: string): boolean {
   );
 }
 
-/** Those that a word may be a slip for, the nearest first. */
+/** Returns the candidates of which `word` may be a misspelling, closest first. */
 export function nearTo(word: string, candidates: readonly string[]): string[] {
   const near = (slips: number): string[] =>
     candidates.filter((each) => within(slips, word.toLowerCase(), each.toLowerCase()));
   return [...new Set(near(0).concat(word.length > 1 ? near(1) : [], word.length > 5 ? near(2) : []))];
 }
 
-/** Whether a word is one of its form's, and has not merely become a name, a value or a part of a command. */
+/** Whether the step uses `word` as a keyword, and not as a name, a value or part of an external command. */
 function hasAsOwn({ choice, flags, who, others }: Step, word: string): boolean {
   return (
     choice === word ||
@@ -62,7 +67,10 @@ function hasAsOwn({ choice, flags, who, others }: Step, word: string): boolean {
   );
 }
 
-/** The step that the line is with one word put right, or with the word that an expectation lacks. Its text is the mended one. */
+/**
+ * Tries to parse the line after correcting one misspelled word, or after adding the keyword that an `expect` line is
+ * missing. The returned step has the corrected text.
+ */
 export function meantStep(words: readonly CommandWord[], { line, text }: Place): Step | null {
   const begin = words[0]?.start ?? 0;
   const verb = words[0]?.text.toLowerCase() ?? '';
@@ -95,7 +103,7 @@ export function meantStep(words: readonly CommandWord[], { line, text }: Place):
   return null;
 }
 
-/** The forms that share most words with the line. */
+/** Returns a hint that shows the syntax forms with the most keywords in common with the line. */
 export function advice(words: readonly CommandWord[]): string {
   const said = words.slice(0, WORDS_LOOKED_AT).map(({ text }) => text.toLowerCase());
   const has = (part: string | undefined, word = ''): boolean => part?.split('|').includes(word) === true;
@@ -111,7 +119,7 @@ export function advice(words: readonly CommandWord[]): string {
       .map((part) => ownWords([part]))
       .filter(({ length }) => length > 0);
     const found = needed.filter((choices) => said.slice(1).some((word) => nearTo(word, choices).length > 0)).length;
-    // Of two with as many words found, the one that lacks fewer.
+    // If two forms match equally many keywords, prefer the one with fewer missing keywords.
     return found === 0 ? 0 : found + found / needed.length;
   });
   const nearest = meant.filter((_, at) => scores[at] === Math.max(...scores));

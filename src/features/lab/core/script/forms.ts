@@ -1,6 +1,6 @@
 /**
- * Every line that a script of the lab may have (docs/lab-scripts.md). A form is its own parser: a word in small letters
- * stands for itself, one in capitals for a value, brackets for what may be left out.
+ * Defines the syntax of Lab scripts (docs/lab-scripts.md). The parser interprets these usage strings directly: a
+ * lowercase word is a keyword, an uppercase word is a placeholder, and brackets mark an optional part.
  */
 
 export const FORMS = {
@@ -43,27 +43,27 @@ export const FORMS = {
 
 export type FormName = keyof typeof FORMS;
 
-/** They say what ensemble is made, and stand first. */
+/** These steps configure the ensemble, and must come before all other steps. */
 export const HEAD_FORMS: readonly FormName[] = ['servers', 'observers', 'engine', 'tick'];
 
 export const ROLE_WORDS: readonly string[] = ['leader', 'follower', 'observer'];
 
-/** How a WHO begins that is the server to which a client or a program is connected. */
+/** The prefix of `server of NAME`, which refers to the server that a client or program is connected to. */
 export const SERVER_OF = 'server of ';
 
-/** The client or program of `server of NAME`; undefined for any other WHO. */
+/** Returns NAME from `server of NAME`, or undefined for any other server reference. */
 export const guestOf = (who: string): string | undefined =>
   who.startsWith(SERVER_OF) ? who.slice(SERVER_OF.length) : undefined;
 
-/** One line, understood. What its form does not have, or what was left out, is empty. */
+/** A parsed script line. Fields that the line does not provide are empty. */
 export interface Step {
   readonly form: FormName;
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
   readonly text: string;
-  /** Which of the words with `|` between them it has. */
+  /** The keyword that the line uses among alternatives such as `kill|stop`. */
   readonly choice: string;
-  /** The words that stand for themselves. */
+  /** The other literal keywords and flags in the line. */
   readonly flags: readonly string[];
   readonly who: readonly string[];
   readonly others: readonly string[];
@@ -72,7 +72,7 @@ export interface Step {
   readonly path: string;
   readonly value: string | null;
   readonly ms: number | null;
-  /** A count, or per cent. */
+  /** The value of a COUNT or PERCENT placeholder. */
   readonly amount: number;
   readonly command: readonly string[];
 }

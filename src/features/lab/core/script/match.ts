@@ -1,4 +1,4 @@
-/** The words of one line against the forms. */
+/** Matches the words of a script line against the grammar. */
 
 import type { CommandWord } from '../../../../core/model/command-words.ts';
 import { FORMS, ROLE_WORDS, SERVER_OF, type FormName, type Step } from './forms.ts';
@@ -9,11 +9,11 @@ export type Place = Pick<Step, 'line' | 'text'>;
 const TIME_MS_MAX = 24 * 3_600_000;
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, min: 60_000, h: 3_600_000 };
 
-/** The words that a line may begin with. */
+/** The keywords that can start a line. */
 export const VERBS = new Set(Object.values(FORMS).flatMap((form) => /^[a-z|]+/.exec(form)?.[0].split('|') ?? []));
 const RESERVED = new Set([...VERBS, ...ROLE_WORDS, 'as', 'no']);
 
-/** Whether somebody may be called so. */
+/** Whether the text can be the name of a server, client or program in a Lab script. */
 export const isName = (text: string): boolean =>
   /^\p{L}[\p{L}\p{N}_-]{0,39}$/u.test(text) && !RESERVED.has(text.toLowerCase());
 
@@ -46,7 +46,7 @@ const VALUES: Readonly<Record<string, (text: string) => Partial<Step> | null>> =
   PERCENT: (text) => (/^\d{1,2}%$/.test(text) ? { amount: Number.parseInt(text, 10) } : null),
 };
 
-/** The forms, each in its parts. */
+/** The syntax forms of the grammar, each split into keywords, placeholders and optional groups. */
 export const PATTERNS = Object.entries(FORMS).map(([form, usage]) => ({
   form: form as FormName,
   usage,
@@ -66,7 +66,7 @@ function match([part, ...rest]: readonly string[], words: readonly Word[], step:
   if (part.startsWith('['))
     return match([...part.slice(1, -1).split(' '), ...rest], words, step) ?? match(rest, words, step);
   if (word === undefined || (word.plain && word.text === '&' && part !== '&')) return null;
-  // Or a miswritten `on WHO` would be taken for the program.
+  // Reject `on` here. Otherwise an invalid `on WHO` clause would be parsed as the program to run.
   if (part === 'COMMAND...')
     return step.form === 'spawn' && word.text.toLowerCase() === 'on'
       ? null
@@ -79,7 +79,7 @@ function match([part, ...rest]: readonly string[], words: readonly Word[], step:
   return read === null ? null : match(rest, words.slice(1), { ...step, ...read });
 }
 
-/** The step of the first form that fits; null when none does. */
+/** Parses the words with the first syntax form that matches. Returns null if no form matches. */
 export function matchStep(words: readonly Word[], place: Place): Step | null {
   const empty = {
     ...place,

@@ -1,26 +1,29 @@
-/** Who is called what at a line of a script, so that a name in the wrong place is refused before anything runs. */
+/** Tracks the names that a script has declared so far, so that a misused name is reported before the script runs. */
 
 import { nearTo } from './advice.ts';
 import { guestOf, ROLE_WORDS, type FormName, type Step } from './forms.ts';
 import { isName, type Word } from './match.ts';
 
-/** Their WHO cannot be a client or a program. */
+/** In these steps, WHO must be a server and not a client or a program. */
 const OF_SERVERS: readonly FormName[] = ['name', 'remove', 'client', 'spawn', 'expectRole'];
 
 export class Names {
   readonly #servers: Set<string>;
-  /** With the step that began each. */
+  /** Maps the name of each client or program to the verb that created it (`client` or `spawn`). */
   readonly #actors: Map<string, string>;
-  /** Names that `as` has not given, and the client or program that stood before it. */
+  /**
+   * Maps each name that `as` tried to give to a client or program to that client or program. Only servers can be named
+   * with `as`.
+   */
   readonly #notGiven = new Map<string, string>();
 
-  /** @param known they may be anybody's */
+  /** @param knownNames Names from earlier scripts. Each may refer to a server or to a client. */
   constructor(known: readonly string[]) {
     this.#servers = new Set(known);
     this.#actors = new Map(known.map((name) => [name, 'client']));
   }
 
-  /** What is wrong with the names in a step; null when nothing is. */
+  /** Returns an error message if the step misuses a name, and null otherwise. */
   amiss({ form, choice, who, others, client }: Step): string | null {
     const actors = [
       client,
@@ -43,7 +46,7 @@ export class Names {
       : null;
   }
 
-  /** Takes the name that a step gives. */
+  /** Records the name that a step declares, if any. */
   learn({ form, name, who: [first = ''] }: Step): void {
     if (name === '') return;
     if (form === 'client' || form === 'spawn') this.#actors.set(name, form);
@@ -51,7 +54,10 @@ export class Names {
     else this.#servers.add(name);
   }
 
-  /** Takes the names that a line which is not understood may give, or every later line with them would be wrong too. */
+  /**
+   * Records the names that an invalid line probably declares. Otherwise every later line that uses them would be
+   * reported too.
+   */
   guess(words: readonly Word[]): void {
     for (const [at, { text }] of words.entries()) {
       const before = words[at - 1]?.text.toLowerCase() ?? '';

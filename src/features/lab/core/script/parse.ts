@@ -1,4 +1,7 @@
-/** The text of a script into steps. Must hold: what can be known to be wrong is refused before anything runs, by its line. */
+/**
+ * Parses a Lab script into steps. Every error that can be detected statically is reported with its line number before
+ * the script runs.
+ */
 
 import { decodeTextFile, findGarbledLines } from '../../../../core/base/text-file.ts';
 import { splitCommands, type CommandWord } from '../../../../core/model/command-words.ts';
@@ -10,7 +13,7 @@ import { matchStep, type Place } from './match.ts';
 import { Names } from './names.ts';
 
 export const SCRIPT_CHARS_MAX = 1_000_000;
-/** No encoding takes more for so many. */
+/** No supported encoding needs more than 4 bytes per character. */
 export const SCRIPT_BYTES_MAX = 4 * SCRIPT_CHARS_MAX;
 export const MISTAKES_TOLD = 20;
 const LINE_CHARS_SHOWN = 120;
@@ -23,12 +26,11 @@ interface ReadStep {
   readonly why: string | null;
 }
 
-/** A line that cannot be run as it stands. */
 export interface Mistake extends Place {
   readonly why: string;
 }
 
-/** The error of a script: a line for each mistake, in the script's order. */
+/** Creates one error that lists the script's invalid lines in order. */
 export function badScript(mistakes: readonly Mistake[]): UsageError {
   const told = [...mistakes]
     .sort((a, b) => a.line - b.line)
@@ -54,9 +56,11 @@ function withWindowsPaths(step: Step, words: readonly CommandWord[]): ReadStep {
   return { step: { ...step, command }, why: isMerged ? why : null };
 }
 
-/** Of a wrong line, the step is the one that was probably meant. */
+/**
+ * Parses one line. For an invalid line, `why` is the error message and `step` is the best guess at what the user meant.
+ */
 function readStep(words: readonly CommandWord[], place: Place, platform: string): ReadStep {
-  // Taken as letters, they would have `never said` pass whatever was said.
+  // Curly quotes would be read as ordinary characters, so a `never said` check would always pass.
   if (words.some((word) => word.plain && /^[“”„‘’]/.test(word.text)))
     return { step: null, why: 'curly quotes do not quote: type straight ones, as in "a b"' };
   const step = matchStep(words, place);
@@ -74,7 +78,11 @@ function readStep(words: readonly CommandWord[], place: Place, platform: string)
 export const scriptTooLong = (): UsageError =>
   new UsageError('BadLabScript', `a script has ${SCRIPT_CHARS_MAX} characters at most`);
 
-/** The text of a script's file, as editors of any system save it. @throws UsageError BadLabScript */
+/**
+ * Decodes a script file in any encoding that text editors commonly use.
+ *
+ * @throws UsageError BadLabScript if the script is too long or contains invalid UTF-8.
+ */
 export function scriptText(bytes: Uint8Array): string {
   const file = decodeTextFile(bytes);
   if (file.text.length > SCRIPT_CHARS_MAX) throw scriptTooLong();
@@ -131,10 +139,10 @@ export function readLines(
 }
 
 /**
- * Reads a script.
+ * Parses a Lab script.
  *
- * @param known names that earlier scripts have given
- * @throws UsageError BadLabScript, with all its wrong lines
+ * @param knownNames The names that earlier scripts have declared.
+ * @throws UsageError BadLabScript, which lists the invalid lines.
  */
 export function parseScript(script: string, known: Iterable<string> = []): Step[] {
   const { steps, mistakes } = readLines(script, known);

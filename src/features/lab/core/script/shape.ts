@@ -1,4 +1,4 @@
-/** The ensemble that the first lines of a script ask for. */
+/** Reads the ensemble configuration from the header lines of a Lab script. */
 
 import type { Step } from './forms.ts';
 import { badScript, type Mistake } from './parse.ts';
@@ -10,13 +10,13 @@ export interface ScriptShape {
   readonly tickMs: number;
 }
 
-/** Whose servers it asks for. */
+/** Returns which server implementation the script asks for. */
 export const engineOf = (steps: readonly Step[]): ScriptShape['engine'] =>
   steps.findLast(({ form }) => form === 'engine')?.choice === 'apache' ? 'apache' : 'embedded';
 
 /**
- * @param found the mistakes that reading has found: they are told together with these
- * @throws UsageError BadLabScript for a number out of range, or a server that will not be there
+ * @param parseErrors Errors from parsing, which are reported together with the errors found here.
+ * @throws UsageError BadLabScript if a number is out of range, or if a step refers to a server that will not exist.
  */
 export function shapeOf(steps: readonly Step[], found: readonly Mistake[] = []): ScriptShape {
   const mistakes = [...found];

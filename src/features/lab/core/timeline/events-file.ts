@@ -1,6 +1,6 @@
 /**
- * Events as a file of JSON lines, written by the lab or by servers (docs/server-events.md).
- * Must hold: whatever is read can be drawn and told, and a line that is passed over is counted.
+ * Reads and writes event files in JSON Lines format, as produced by the Lab or by servers (docs/server-events.md).
+ * Every line is validated, so that each event can be drawn and described. Skipped lines are reported.
  */
 
 import * as v from 'valibot';
@@ -13,16 +13,19 @@ export const EVENTS_FILE_BYTES_MAX = 32 * 1024 * 1024;
 
 export interface Recording {
   readonly events: readonly LabEvent[];
-  /** The names of the lab's clients, by session. */
+  /** The names of the Lab's clients, keyed by session id. */
   readonly sessions: Readonly<Record<string, string>>;
 }
 
 export interface ReadRecording extends Recording {
-  /** Numbers of the lines that are damaged, as the last one of a killed server, or of a kind that is not known. */
+  /**
+   * The numbers of the lines that were skipped because they are corrupt or have an unknown event kind. For example, a
+   * killed server may leave its last line incomplete.
+   */
   readonly passedOver: readonly number[];
 }
 
-/** The last moment that a date can be. */
+/** The largest timestamp that a JavaScript Date can represent. */
 const AT_MAX = 8.64e15;
 const text = v.string();
 const number = v.number();
@@ -95,7 +98,10 @@ function readLine(line: string): Line | null {
   return read.success ? (read.output as Line) : null;
 }
 
-/** The text of the file: a line that names version and clients, then the events in the order of time. */
+/**
+ * Returns the file content: a header line with the format version and the client names, followed by the events in time
+ * order.
+ */
 export function writeRecording({ events, sessions }: Recording): string {
   const ordered = inOrder(events);
   const head = { at: ordered[0]?.at ?? 0, server: 0, kind: 'saved', version: EVENTS_VERSION, sessions };
@@ -103,9 +109,9 @@ export function writeRecording({ events, sessions }: Recording): string {
 }
 
 /**
- * Reads one file, which may be those of several servers joined.
+ * Parses an event file, which may be a concatenation of the files of several servers.
  *
- * @throws UsageError FileFailed when it is too large, has no event, or is of a later version
+ * @throws UsageError FileFailed if the file is too large, contains no events, or has a newer format version.
  */
 export function readRecording(bytes: Uint8Array): ReadRecording {
   if (bytes.length > EVENTS_FILE_BYTES_MAX)

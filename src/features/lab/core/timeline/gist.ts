@@ -1,12 +1,12 @@
-/** The few marks that answer what a person asks first: what was done last, and what came of it. */
+/** Selects the few timeline marks that summarize the user's last action and its result. */
 
 import type { Change, LabEvent } from '../../../../core/model/server-events.ts';
 import type { WalkthroughStep } from '../walkthroughs/walkthrough.ts';
 import type { Mark } from './marks.ts';
 
-/** Beside the last switch. */
+/** This limit does not count the mark of the last action. */
 const GIST_MAX = 3;
-/** Where there are too many, the first of these are told. */
+/** Topics in order of priority, for when there are more marks than can be shown. */
 const TOPICS = [
   'unanswered',
   'missed',
@@ -23,7 +23,7 @@ const TOPICS = [
 type Topic = (typeof TOPICS)[number];
 const EXPECTED = /^expect (\S+) (?:says|once said) (?:"([^"]*)"|(\S+))/;
 
-/** With this, which changes nothing, the app tries servers that it has started. */
+/** Whether this is the no-op multi with which the app checks a server that it has started. */
 const isStartCheck = ({ op, path }: Change): boolean => op === 'multi' && path === '/';
 
 function topicOf(event: LabEvent): Topic | undefined {
@@ -43,7 +43,9 @@ const isFall = (event: LabEvent): boolean =>
   event.kind === 'ended' ||
   (event.kind === 'action' && ['kill', 'stop', 'pause'].includes(event.verb));
 
-/** The newest mark of each topic, the newest first. Who has fallen since is not said to lead. */
+/**
+ * Returns the latest mark of each topic, newest first. A server is not reported as leader if it has gone down since.
+ */
 function newestOf(marks: readonly Mark[]): Map<Topic, Mark> {
   const newest = new Map<Topic, Mark>();
   const fallen = new Set<number>();
@@ -58,7 +60,10 @@ function newestOf(marks: readonly Mark[]): Map<Topic, Mark> {
 
 const ranked = (newest: ReadonlyMap<Topic, Mark>): Mark[] => TOPICS.flatMap((topic) => newest.get(topic) ?? []);
 
-/** The last switch and what came of it, in the order of time; of what was before it, only who still leads. */
+/**
+ * Returns the last action and its effects, in time order. The only earlier mark that can be included is the one that
+ * names the current leader.
+ */
 export function gistOf(marks: readonly Mark[]): Mark[] {
   const newest = newestOf(marks);
   const action = newest.get('action');
@@ -70,7 +75,7 @@ export function gistOf(marks: readonly Mark[]): Mark[] {
   return marks.filter((mark) => mark === action || told.includes(mark));
 }
 
-/** The lines of clients by which a script's `expect … says` were met. */
+/** Returns the client output that satisfied the script's `expect … says` steps. */
 function evidenceOf(marks: readonly Mark[], script: readonly string[]): Mark[] {
   const heard = new Map<string, number>();
   return script.flatMap((line) => {
@@ -88,18 +93,21 @@ function evidenceOf(marks: readonly Mark[], script: readonly string[]): Mark[] {
   });
 }
 
-/** Of a walkthrough's step: all that decides its question, as a rule what it expects clients to say; then what else there is room for. */
+/**
+ * Returns the highlights of a walkthrough step. Marks that answer the step's question come first; usually they are the
+ * expected client output. Other marks fill the remaining slots.
+ */
 export function gistOfStep(
   marks: readonly Mark[],
   { script, decidedBy }: Pick<WalkthroughStep, 'script' | 'decidedBy'>,
 ): Mark[] {
   const evidence =
     decidedBy === undefined ? evidenceOf(marks, script) : marks.filter(({ event }) => event.kind === decidedBy);
-  // A watch that fires would say again what its client has heard.
+  // A watch event would only repeat the output of the client that received it.
   const rest = ranked(newestOf(marks)).filter(
     (mark) => !evidence.includes(mark) && (evidence.length === 0 || mark.event.kind !== 'watch'),
   );
-  // Where several lines of clients decide, the room is left to their lanes.
+  // If several client outputs answer the question, show only those, to leave room for the clients' lanes.
   const told = evidence.length > 1 ? evidence : [...evidence, ...rest.slice(0, GIST_MAX - evidence.length)];
   return marks.filter((mark) => told.includes(mark));
 }

@@ -1,4 +1,4 @@
-/** Which events are kept when there are too many. */
+/** Limits the number of events that the Lab retains. */
 
 import type { LabEvent } from '../../../../core/model/server-events.ts';
 
@@ -17,15 +17,18 @@ const TURNS: ReadonlySet<LabEvent['kind']> = new Set([
   'dropped',
 ] as const);
 
-/** Whether it tells what became of the ensemble, and not of one request. */
+/** Whether the event concerns the ensemble as a whole, such as an election, and not a single request. */
 export const isTurn = ({ kind }: LabEvent): boolean => TURNS.has(kind);
 
-/** The newest, and before them the newest turns: a busy client does not push the last election out. The same array while it is short enough. */
+/**
+ * Keeps the most recent events plus some older ensemble-level events, so that a busy client does not evict the last
+ * election. Returns the same array if it is within the limit.
+ */
 export function keptEvents(events: LabEvent[]): LabEvent[] {
   if (events.length <= EVENTS_KEPT + 2 * TURNS_KEPT) return events;
   return [...events.slice(0, -EVENTS_KEPT).filter(isTurn).slice(-TURNS_KEPT), ...events.slice(-EVENTS_KEPT)];
 }
 
-/** In the order in which they happened: streams of several servers arrive in any. */
+/** Sorts events by time, because the event streams of different servers arrive in any order. */
 export const inOrder = (events: readonly LabEvent[]): LabEvent[] =>
   [...events].sort((a, b) => a.at - b.at || a.seq - b.seq);

@@ -1,6 +1,7 @@
 /**
- * Where marks are drawn, in px. The axis keeps the order of time and not its measure: a write takes a millisecond and a
- * timeout ten seconds, and both have to be read. Must hold: later is further right; labels of a lane do not overlap.
+ * Computes the pixel positions of timeline marks. The time axis preserves order but is not to scale, because a 1 ms
+ * write and a 10 s timeout must both be readable. Later events are always further right, and the labels in a lane never
+ * overlap.
  */
 
 import { inOrder } from './kept-events.ts';
@@ -10,13 +11,13 @@ const STEP = 10;
 const MARGIN = 16;
 const GAP_WIDTH = 64;
 const TICK_WIDTH = 150;
-/** Silence from which on the axis is broken. */
+/** An idle period of at least this length is drawn as a break in the axis. */
 const GAP_MS = 400;
 
 export interface Placed {
   readonly mark: Mark;
   readonly x: number;
-  /** Where a packet arrives. */
+  /** The x position at which a packet arrives, or null if the mark has no arrival. */
   readonly endX: number | null;
   readonly label: string;
   readonly labelLane: string;
@@ -31,11 +32,11 @@ export interface Layout {
 
 export const isServerLane = (lane: string): boolean => /^\d+$/.test(lane);
 
-/** At 11 px, on the wide side. */
+/** Estimates the width of a label in pixels at a font size of 11 px. The estimate errs on the wide side. */
 export const labelWidth = (text: string): number =>
   [...text].reduce((sum, char) => sum + (char > '\u2e7f' ? 11.5 : /[A-Z]/.test(char) ? 7.6 : 6), 0);
 
-/** Servers by their numbers, as their cards stand; then the clients. */
+/** Returns the lanes in display order: servers by id, like the server cards, and then clients. */
 export function laneOrder(marks: readonly Mark[], servers: readonly number[]): string[] {
   const all = [...new Set([...servers.map(String), ...marks.flatMap(({ lane, to = '' }) => [lane, to])])].filter(
     (lane) => lane !== '',
@@ -45,7 +46,7 @@ export function laneOrder(marks: readonly Mark[], servers: readonly number[]): s
   return [...numbered, ...named, ...all.filter((lane) => lane === OTHER_CLIENTS)];
 }
 
-/** Places marks that are in the order of time. */
+/** Computes the position of each mark. The marks must be sorted by time. */
 export function layOut(marks: readonly Mark[], labelOf: (mark: Mark) => string): Layout {
   const labelled = marks.map((mark) => ({
     mark,
@@ -74,7 +75,7 @@ export function layOut(marks: readonly Mark[], labelOf: (mark: Mark) => string):
     }
     if (x - (ticks.at(-1)?.x ?? -Infinity) >= TICK_WIDTH) ticks.push({ x, at: event.at });
     xOf.set(event.seq, x);
-    // Arrows leave the leader at once, and would cross its label.
+    // The leader sends packets right after this event. Skip past its label so that their arrows do not cross it.
     if (event.kind === 'proposed' || event.kind === 'quorum') x += Math.max(0, labelWidth(label) - STEP);
     lastAt = event.at;
   }

@@ -1,18 +1,21 @@
-/** Events as marks on lanes. Must hold: an arrow reaches another server only if that server said that it got the packet. */
+/**
+ * Converts events to marks on the lanes of the Lab's timeline. An arrow reaches another server only if that server
+ * reported receiving the packet.
+ */
 
 import type { LabEvent, LabEventOf } from '../../../../core/model/server-events.ts';
 import { inOrder } from './kept-events.ts';
 
-/** The lane of all clients that have no name. Those of servers are their numbers. */
+/** The lane that all unnamed clients share. A server's lane is identified by the server id. */
 export const OTHER_CLIENTS = '*';
 
 export interface Mark {
   readonly event: LabEvent;
-  /** Empty for what concerns all. */
+  /** The lane of the mark. It is empty for an event that affects all lanes. */
   readonly lane: string;
-  /** Where an arrow points. */
+  /** The lane to which the mark's arrow points. */
   readonly to?: string;
-  /** Of a packet. */
+  /** For a sent packet, the event in which the peer received it. */
   arrival?: LabEvent;
 }
 
@@ -51,12 +54,16 @@ function markOf(event: LabEvent, sessions: Readonly<Record<string, string>>): Ma
   return { event, lane };
 }
 
-/** The marks in the order of time. @param sessions the lanes of clients */
+/**
+ * Returns the marks in time order.
+ *
+ * @param sessions Maps a session id to the lane of its client.
+ */
 export function marksOf(events: readonly LabEvent[], sessions: Readonly<Record<string, string>>): Mark[] {
   const marks: Mark[] = [];
   const underWay = new Map<string, Mark[]>();
   for (const event of inOrder(events)) {
-    // Of equal packets the last: an earlier one may have gone down with its connection.
+    // Among identical packets, match the one sent last. An earlier one may have been lost with its connection.
     const sent = event.kind === 'received' ? underWay.get(keyOf(event))?.pop() : undefined;
     if (sent !== undefined) {
       sent.arrival = event;
@@ -72,7 +79,10 @@ export function marksOf(events: readonly LabEvent[], sessions: Readonly<Record<s
   return marks;
 }
 
-/** A read, a watch or the coming of a client that is not the lab's: the window itself makes many. */
+/**
+ * Whether the event is a read, watch or connect by a client that does not belong to the Lab. The app's own UI causes
+ * many such events.
+ */
 export function isOthersRead(event: LabEvent, own: Readonly<Record<string, string>>): boolean {
   if (event.kind === 'sent' || event.kind === 'received')
     return event.packet === 'REVALIDATE' && own[event.session ?? ''] === undefined;

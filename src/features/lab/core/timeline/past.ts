@@ -1,4 +1,7 @@
-/** What the servers were at a moment, by the events up to it. Of a server without such events nothing is said. */
+/**
+ * Reconstructs the state of each server at a point in time from the events up to that point. Servers without relevant
+ * events are omitted.
+ */
 
 import type { LabEvent, MemberRole } from '../../../../core/model/server-events.ts';
 
@@ -26,13 +29,13 @@ function changeBy(event: LabEvent, was: PastServer | undefined): Partial<PastSer
     return { role: event.role, ...(was?.state === 'starting' && { state: 'running' }) };
   const state = event.kind === 'action' ? AFTER.get(event.verb) : undefined;
   if (state === undefined || event.kind !== 'action') return null;
-  // A start does nothing to a server that runs, and lets a paused one go on.
+  // `start` has no effect on a running server, and resumes a paused one.
   return event.verb === 'start' && (was?.state === 'running' || was?.state === 'paused')
     ? { state: 'running' }
     : { state };
 }
 
-/** @param events in the order of time */
+/** @param events The events, sorted by time. */
 export function serversAfter(events: readonly LabEvent[]): PastServer[] {
   const servers = new Map<number, PastServer>();
   for (const event of events) {
@@ -44,7 +47,10 @@ export function serversAfter(events: readonly LabEvent[]): PastServer[] {
   return [...servers.values()];
 }
 
-/** Where a server's log ends, as it said since it last began to serve; null if it has not. It votes with this, not with what it has applied. */
+/**
+ * Returns the last zxid in a server's log, or null if the server has not reported one since it last started or began
+ * serving. A server votes with this zxid, not with its last applied zxid.
+ */
 export function loggedBy(events: readonly LabEvent[], id: number): bigint | null {
   const last = events.findLast(
     (event) =>

@@ -1,4 +1,4 @@
-/** Walkthrough: a barrier. */
+/** This walkthrough shows how clients wait at a barrier by watching a znode. */
 
 import type { Walkthrough } from './walkthrough.ts';
 

@@ -1,4 +1,4 @@
-/** Walkthrough: a configuration pushed to many. */
+/** This walkthrough shows how watches push a configuration change to many clients. */
 
 import type { Walkthrough } from './walkthrough.ts';
 

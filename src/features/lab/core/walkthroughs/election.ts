@@ -1,4 +1,4 @@
-/** Walkthrough: a leader is elected. */
+/** This walkthrough shows how the servers elect a new leader. */
 
 import type { Walkthrough } from './walkthrough.ts';
 

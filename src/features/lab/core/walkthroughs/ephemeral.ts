@@ -1,4 +1,4 @@
-/** Walkthrough: an ephemeral outlives its connection, not its session. */
+/** This walkthrough shows that an ephemeral znode survives a lost connection, but not the end of its session. */
 
 import type { Walkthrough } from './walkthrough.ts';
 

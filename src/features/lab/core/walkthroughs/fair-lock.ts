@@ -1,4 +1,4 @@
-/** Walkthrough: the fair lock and the herd. */
+/** This walkthrough shows the herd effect, and how a fair lock avoids it. */
 
 import type { Walkthrough } from './walkthrough.ts';
 
@@ -37,7 +37,8 @@ export const fairLock: Walkthrough = {
     },
     {
       script: [
-        // Request by request: the step `lock` also watches its own node, which is no part of the recipe.
+        // Send the recipe's requests one by one. The `lock` step would also watch its own znode, which the standard
+        // recipe does not do.
         'A create /walkthrough/fair',
         'A create -e -s /walkthrough/fair/lock-',
         'B create -e -s /walkthrough/fair/lock-',

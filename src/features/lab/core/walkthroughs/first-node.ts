@@ -1,4 +1,4 @@
-/** Walkthrough: what ZooKeeper is. */
+/** This walkthrough introduces ZooKeeper as one tree that is replicated on three servers. */
 
 import type { Walkthrough } from './walkthrough.ts';
 

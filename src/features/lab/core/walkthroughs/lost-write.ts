@@ -1,4 +1,4 @@
-/** Walkthrough: a leader comes back with what nobody else has. */
+/** This walkthrough shows how an uncommitted write is discarded when the old leader rejoins. */
 
 import type { Walkthrough } from './walkthrough.ts';
 

@@ -1,4 +1,4 @@
-/** Walkthrough: observers. */
+/** This walkthrough shows that observers serve clients but do not vote. */
 
 import type { Walkthrough } from './walkthrough.ts';
 

@@ -1,4 +1,4 @@
-/** Walkthrough: a queue. */
+/** This walkthrough builds a queue from sequential znodes. */
 
 import type { Walkthrough } from './walkthrough.ts';
 

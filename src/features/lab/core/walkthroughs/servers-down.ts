@@ -1,4 +1,4 @@
-/** Walkthrough: a write with one server down, and with two. */
+/** This walkthrough shows what happens to a write when one or two of three servers are down. */
 
 import type { Walkthrough } from './walkthrough.ts';
 

@@ -1,4 +1,4 @@
-/** Walkthrough: a read that is behind, and sync. */
+/** This walkthrough shows a stale read, and how `sync` prevents it. */
 
 import type { Walkthrough } from './walkthrough.ts';
 

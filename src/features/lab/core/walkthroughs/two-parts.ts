@@ -1,4 +1,4 @@
-/** Walkthrough: why two parts never both write. */
+/** This walkthrough shows why only one side of a network partition can commit writes. */
 
 import type { Walkthrough } from './walkthrough.ts';
 

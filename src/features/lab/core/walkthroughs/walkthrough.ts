@@ -1,13 +1,16 @@
 /**
- * What a walkthrough is made of. Its scripts expect what its texts say, so that a run which goes otherwise fails and
- * teaches nothing wrong. A reader may take any time between two steps.
+ * Defines the structure of a walkthrough. Each script asserts what its text claims, so an unexpected run fails instead
+ * of teaching something wrong. Steps must not depend on how long the user pauses between them.
  */
 
-/** All that walkthroughs write is below it. */
+/** The parent of all znodes that walkthroughs create. */
 export const WALKTHROUGH_ROOT = '/walkthrough';
-/** Their texts count on so many. */
+/** The walkthrough texts assume this number of voting servers. */
 export const WALKTHROUGH_VOTERS = 3;
-/** What they call an observer of their own: it is taken away when the walkthrough is left, at whichever step. */
+/**
+ * The script name of an observer that a walkthrough adds. The observer is removed when the user leaves the walkthrough
+ * at any step.
+ */
 export const WALKTHROUGH_GUEST = 'guest';
 
 export const TERMS = [
@@ -31,7 +34,7 @@ export type Term = (typeof TERMS)[number];
 
 type Translated<T> = Readonly<Record<'en' | 'zh-CN', T>>;
 
-/** `{old}` stands for the number of the server that a script has called so. */
+/** In these texts, a placeholder such as `{old}` is replaced with the id of the server that the script named `old`. */
 export interface StepTexts {
   readonly action: string;
   readonly question: string;
@@ -41,9 +44,9 @@ export interface StepTexts {
 
 export interface WalkthroughStep extends Translated<StepTexts> {
   readonly script: readonly string[];
-  /** Which of the answers, from 0. */
+  /** The zero-based index of the correct answer. */
   readonly right: number;
-  /** The kind of events that answers the question, where what its clients say does not. */
+  /** The kind of event that answers the question, if the clients' output does not. */
   readonly decidedBy?: 'watch';
 }
 
@@ -54,6 +57,6 @@ export interface Walkthrough {
   readonly steps: readonly WalkthroughStep[];
 }
 
-/** A text with the servers of this run in it. */
+/** Replaces each `{name}` placeholder with the id that the named server has in this run. */
 export const withServers = (text: string, names: Readonly<Record<string, number>>): string =>
   text.replace(/\{(\w+)\}/g, (_whole, name: string) => String(names[name] ?? '?'));

@@ -1,4 +1,4 @@
-/** All walkthroughs, in the order in which they build on each other. */
+/** Lists all walkthroughs in teaching order: each builds on the earlier ones. */
 
 import { barrier } from './barrier.ts';
 import { configuration } from './configuration.ts';

@@ -1,4 +1,4 @@
-/** Walkthrough: watches, and what is missed in between. */
+/** This walkthrough shows how watches fire, and which changes a client misses between two watches. */
 
 import type { Walkthrough } from './walkthrough.ts';
 

@@ -1,4 +1,4 @@
-/** The steps that bring clients and programs onto the stage, and the requests of clients. */
+/** The script steps that start clients and programs, and that send client requests. */
 
 import type { StageServer } from '../../contract.ts';
 import { ZooError } from '../../../../core/model/errors.ts';
@@ -14,7 +14,7 @@ export const ACTORS_MAX = 32;
 const SAID_CHARS_SHOWN = 500;
 const EXEC_WITHIN_MS = 600_000;
 
-/** A new actor, in the place of one of that name. */
+/** Adds a client or program, replacing any existing one with the same name. */
 async function enter(name: string, servers: readonly StageServer[], { stage, steps }: StepContext) {
   await stage.dismiss([name]);
   if (stage.actors.size >= ACTORS_MAX)
@@ -35,7 +35,7 @@ async function enter(name: string, servers: readonly StageServer[], { stage, ste
   return { actor, say, connectString: localConnectString([...ports.values()].map(({ port }) => port)) };
 }
 
-/** The servers of a connect string, and for the report which one `on WHO` meant. */
+/** Returns the servers for a connect string. For `on WHO`, the note tells the report which server that resolved to. */
 async function serversFor(
   who: string | undefined,
   { stage, signal }: StepContext,
@@ -101,7 +101,8 @@ export const ACTOR_STEPS = {
       transport,
       clock,
       random,
-      // The requests that identify a server would appear in the lanes, which should show only what the script does.
+      // The requests that identify the server's product would appear in the timeline, which should show only what the
+      // script does.
       knownServer: stage.parts.engine() === 'embedded' ? { product: 'zookeeper', version: '3.9' } : undefined,
       ...(ms === null ? {} : { sessionTimeoutMs: ms }),
     });

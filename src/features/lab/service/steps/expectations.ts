@@ -1,4 +1,4 @@
-/** The steps that begin with `expect`: each waits for what it says, and fails with what is so instead. */
+/** The `expect` steps of lab scripts. Each waits for its condition, and on failure describes the actual state. */
 
 import type { ZooKeeper } from '../../../../core/client/api.ts';
 import type { Step } from '../../core/script/forms.ts';
@@ -17,7 +17,11 @@ const quoted = (text: string): string => `“${short(text)}”`;
 const lastWords = ({ transcript: { last } }: Actor): string =>
   last === undefined ? 'it has said nothing' : `its last line is ${quoted(last)}`;
 
-/** Reads, behind a sync, until nothing is amiss. @param amiss what is so instead; null when all is as expected */
+/**
+ * Repeatedly syncs and reads the tree until the expectation is met.
+ *
+ * @param findMismatch Describes the actual state, or returns null if it is as expected.
+ */
 async function expectInTree(
   { path, ms }: Step,
   { stage, signal }: StepContext,
@@ -48,7 +52,7 @@ async function expectInTree(
   return undefined;
 }
 
-/** Waits for a line of a client or a program, but not for that of one that has ended. */
+/** Waits for a client or program to print a line. Fails immediately if the program has already exited. */
 function waitForLine<T>(
   name: string,
   text: string,

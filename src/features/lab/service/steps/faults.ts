@@ -1,4 +1,7 @@
-/** The steps that break and mend: processes, lines, and who belongs to the ensemble. */
+/**
+ * The script steps that inject and repair faults in processes and network links, and that change the ensemble's
+ * membership.
+ */
 
 import type { Step } from '../../core/script/forms.ts';
 import { WHOLE } from '../lines.ts';
@@ -20,7 +23,11 @@ async function partiesOf(
   return parties;
 }
 
-/** For the report: whom a step hits, unless it says so by numbers. @param ends those of a line, or one */
+/**
+ * Names the targets of a step for the report. Returns undefined if the script already gave them as server ids.
+ *
+ * @param ends The two ends of a link, or a single target.
+ */
 function whom(stage: Stage, { who, others }: Step, ...ends: (readonly string[])[]): string | undefined {
   if ([...who, ...others].every(isNumber)) return undefined;
   const called = (party: string): string =>
@@ -31,7 +38,7 @@ function whom(stage: Stage, { who, others }: Step, ...ends: (readonly string[])[
     .join(' and ');
 }
 
-/** Writes down what is about to be done. */
+/** Records the action that is about to run, and starts a new section in every transcript. */
 function announce(stage: Stage, { name }: Step, verb: string, parties: readonly string[], amount?: number): void {
   const server = Number(parties[0]) || 0;
   if (name !== '' && server > 0) stage.names.set(name, server);
@@ -39,7 +46,10 @@ function announce(stage: Stage, { name }: Step, verb: string, parties: readonly 
   stage.seen.note({ kind: 'action', verb, parties, ...(amount === undefined ? {} : { amount }) }, server);
 }
 
-/** Refuses an impossible step before it is announced, because the timeline takes every announcement for a fact. */
+/**
+ * Rejects an impossible step before it is recorded, because the timeline shows every recorded action as having
+ * happened.
+ */
 function checkProcessStep(stage: Stage, party: string, verb: ProcessVerb): void {
   const actor = stage.actors.get(party);
   const state = stage.seen.servers.find(({ id }) => String(id) === party)?.state ?? 'running';
@@ -95,7 +105,9 @@ const changeLines =
       : note;
   };
 
-/** Another quorum is safe only when every voter has caught up with the last one. */
+/**
+ * Requires a healthy ensemble. Changing the quorum is safe only when every voter has caught up with the current one.
+ */
 async function requireWhole({ stage, signal }: StepContext, except = 0): Promise<void> {
   const down = stage.seen.servers.some(({ id, state }) => id !== except && state !== 'running');
   if (down || stage.lines.faulty.some(({ cut }) => cut))
@@ -103,7 +115,10 @@ async function requireWhole({ stage, signal }: StepContext, except = 0): Promise
   await stage.settled(signal);
 }
 
-/** Voters read their number from zoo.cfg at the start; an observer comes and goes without them. */
+/**
+ * Applies a membership change. Voters read the member list from zoo.cfg only at startup, so they are restarted unless
+ * the change concerns an observer.
+ */
 async function changeMembers(
   { stage, signal }: StepContext,
   observer: boolean,

@@ -1,4 +1,7 @@
-/** Why a script of the lab is refused, a step fails, or a file of events does not open. Of those that fit, the first counts. */
+/**
+ * Chinese translations of Lab errors: invalid scripts, failed steps and unreadable event files. The first matching
+ * entry is used.
+ */
 
 import type { Causes } from '../../../../app/view/i18n/same.ts';
 

@@ -5,9 +5,9 @@ import { expand } from '../kit/patterns.ts';
 import type { Tree } from '../kit/tree.ts';
 import { hostName, hostsOf, lineOf, withoutStrings } from './entries.ts';
 
-/** ClickHouse keeps a thousand. A host does them in order, so one that is stuck shows in the newest too. */
+/** ClickHouse keeps 1,000 tasks. A host runs them in order, so the newest tasks are enough to reveal a stuck host. */
 const NEWEST_MAX = 50;
-/** What each host answered costs a request. */
+/** Reading a task's results costs one request per host, so they are read only for the newest tasks. */
 const ANSWERED_MAX = 10;
 
 export interface Task {
@@ -17,13 +17,13 @@ export interface Task {
   readonly query: string;
   readonly hosts: number;
   readonly waitsFor: readonly string[];
-  /** Hosts with the code of their error. */
+  /** The hosts on which the query failed, each with its error code. */
   readonly failedOn: readonly string[];
-  /** Whether some host is known to have run it without an error. */
+  /** Whether any host is known to have run the query without an error. */
   readonly hasSucceeded: boolean;
 }
 
-/** The newest of each queue, the oldest of them first. The Kubernetes operator has a queue for each installation. */
+/** Reads the newest tasks of each queue, oldest first. The Kubernetes operator creates one queue per installation. */
 export async function readTasks(tree: Tree): Promise<Task[]> {
   const tasks: Task[] = [];
   const queues =

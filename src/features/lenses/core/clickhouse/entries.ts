@@ -1,10 +1,13 @@
-/** ClickHouse's text values: ReplicatedMergeTreeLogEntry, ReplicatedMergeTreeMutationEntry, ReplicatedMergeTreeAddress and DDLLogEntry. */
+/**
+ * Parses ClickHouse's text formats: ReplicatedMergeTreeLogEntry, ReplicatedMergeTreeMutationEntry,
+ * ReplicatedMergeTreeAddress and DDLLogEntry.
+ */
 
 import { decodedName } from '../../../../core/model/zpath.ts';
 import { HIDDEN } from '../../../../core/values/secrets.ts';
 import { shortened } from '../kit/fields.ts';
 
-/** What follows `name: ` in its line, unescaped; empty where there is no such line. */
+/** Returns the unescaped value of the line `name: value`, or an empty string if there is no such line. */
 export function lineOf(text: string | undefined, name: string): string {
   const line = text?.split('\n').find((each) => each.startsWith(`${name}: `)) ?? '';
   return line
@@ -13,10 +16,10 @@ export function lineOf(text: string | undefined, name: string): string {
     .trim();
 }
 
-/** Passwords stand in SQL as arguments without a name, so every string is masked. */
+/** Masks every string literal, because SQL passes passwords as unnamed arguments. */
 export const withoutStrings = (sql: string): string => shortened(sql).replace(/'(?:[^'\\]|\\.|'')*'?/gs, `'${HIDDEN}'`);
 
-/** What an entry of the log or of a queue asks for: `get all_2_2_0`, `merge a b into c`. */
+/** Returns the action of a replication log or queue entry, such as `get all_2_2_0` or `merge a b into c`. */
 export function actionOf(text: string): string {
   const lines = text.split('\n');
   const action = lines.slice(
@@ -29,9 +32,9 @@ export function actionOf(text: string): string {
   return shortened(action.slice(0, end < 0 ? undefined : end).join(' '));
 }
 
-/** The hosts of an ON CLUSTER query, as their nodes are named. */
+/** Returns the hosts of an ON CLUSTER query, encoded as in their znode names. */
 export const hostsOf = (text: string): string[] =>
   [...lineOf(text, 'hosts').matchAll(/'([^']+)'/g)].map(([, host = '']) => host);
 
-/** `ch%2D1:9000` is `ch-1:9000`. */
+/** Decodes a host's znode name, for example `ch%2D1:9000` to `ch-1:9000`. */
 export const hostName = (name: string): string => decodedName(name) ?? name;

@@ -22,14 +22,14 @@ const MANY_PARTITIONS = 1_000;
 
 const finding = findingsBy(FINDINGS);
 
-/** A replica with its table. */
+/** A replica together with its table, which is in `of`. */
 export type Copy = Replica & { readonly of: Table };
 type QualifiedCopy = Copy & { readonly replica: string };
 
 export const listCopies = (tables: readonly Table[]): Copy[] =>
   tables.flatMap((of) => of.replicas.map((replica) => ({ ...replica, of })));
 
-/** Names a replica `database.table (replica)`. */
+/** Returns the replica with a name of the form `database.table (replica)`. */
 export const qualify = (copy: Copy): QualifiedCopy => ({
   ...copy,
   replica: copy.name,
@@ -78,7 +78,8 @@ function findMissingMetadata(tables: readonly Table[], copies: readonly Qualifie
   const ofTables = tables.map((of) => ({ ...of, of, copy: of.replicas[0] }));
   const subjects = [...ofTables, ...copies.map((copy) => ({ ...copy, copy: { ...copy, name: copy.replica } }))]
     .filter(({ lacks }) => lacks.length > 0)
-    // Dropping a replica marks it as lost and then deletes its znodes one by one, so it may still be in progress.
+    // Dropping a replica marks it as lost and then deletes its znodes one by one. For a lost replica, a drop may
+    // therefore be in progress.
     .map((subject) => ({ ...subject, confidence: subject.copy?.isLost === false ? undefined : ('inferred' as const) }));
   return finding('metadataMissing', subjects, ({ of, copy, lacks }) => ({
     ...describeTable(of, copy),
@@ -88,7 +89,7 @@ function findMissingMetadata(tables: readonly Table[], copies: readonly Qualifie
 }
 
 function findUnavailableReplicas(tables: readonly Table[], copies: readonly QualifiedCopy[]): LensFinding[] {
-  // Restarting does not help where metadata is missing, and that has its own finding.
+  // A restart does not help if metadata is missing, and that case has its own finding.
   const intact = copies.filter(({ of, lacks, isNew }) => of.lacks.length + lacks.length === 0 && !isNew);
   const inactive = intact.filter(({ active, isLost, of }) => active === null && !isLost && !of.isOffline);
   const hasLasted = ({ missedMs = 0 }: Replica): boolean => missedMs > RESTART_GRACE_MS;

@@ -1,4 +1,4 @@
-/** ClickHouse's replicated tables: replicas, their lag, mutations, and ON CLUSTER queries. */
+/** Defines the lens for ClickHouse's replicated tables: replicas, replication lag, mutations and ON CLUSTER queries. */
 
 import type { Cell, CopyState, LensTable } from '../../contract.ts';
 import { nodeName } from '../../../../core/model/zpath.ts';

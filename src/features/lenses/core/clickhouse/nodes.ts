@@ -1,4 +1,4 @@
-/** What each of ClickHouse's nodes is. */
+/** Describes the purpose of each of ClickHouse's znodes. */
 
 import type { Fields } from '../kit/fields.ts';
 import type { NodeKind } from '../kit/lens.ts';

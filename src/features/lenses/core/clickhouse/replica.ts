@@ -7,9 +7,9 @@ import type { Seen } from '../kit/reader.ts';
 import type { NodeFacts, Tree, ZNode } from '../kit/tree.ts';
 import { actionOf } from './entries.ts';
 
-/** Longer logs and queues are counted, but not listed. */
+/** A replication log or queue with more entries than this is counted but not listed. */
 export const LISTED_MAX = 10_000;
-/** ClickHouse's max_replica_delay_for_distributed_queries. */
+/** The default of ClickHouse's max_replica_delay_for_distributed_queries. */
 const MAX_DELAY_MS = 5 * MINUTE_MS;
 const REQUIRED_ZNODES = ['host', 'log_pointer', 'queue', 'parts', 'columns'];
 
@@ -18,41 +18,48 @@ export interface ReplicaZnodes {
   readonly path: string;
   readonly host: string | undefined;
   readonly active: Seen<NodeFacts>;
-  /** Whether CREATE TABLE has just added it, and it has not started yet. */
+  /** Whether CREATE TABLE has just added the replica, and the replica has not started yet. */
   readonly isNew: boolean;
-  /** is_lost is 1 both for a stale replica and for one that is copying another replica's list of parts. */
+  /**
+   * Whether the replica is stale. `is_lost` is also 1 while a replica copies another replica's list of parts, which
+   * sets `isCloning` instead.
+   */
   readonly isLost: boolean;
   readonly isCloning: boolean;
   readonly lacks: readonly string[];
-  /** The next log entry that it will copy into its queue. */
+  /** The number of the next log entry that the replica will copy into its queue. */
   readonly pointer: number | undefined;
   readonly queued: number | undefined;
-  /** The first entry of its queue. */
+  /** The first entry in the replica's queue. */
   readonly oldest: Seen<ZNode>;
-  /** How long its oldest unfetched insert has been waiting, at least. */
+  /** A lower bound on how long the oldest unfetched insert has been waiting. */
   readonly insertDelayMs: number;
   readonly parts: number | undefined;
-  /** The last mutation that it has finished. It is empty before the first. */
+  /** The last mutation that the replica has finished, or an empty string if it has finished none. */
   readonly mutated: string | undefined;
 }
 
 export interface Replica extends ReplicaZnodes {
-  /** The number of log entries that it has not copied yet. */
+  /** The number of log entries that the replica has not copied yet. */
   readonly toCopy: number | undefined;
   /**
-   * The age of the first of these entries. A running replica copies entries immediately, so this is the only evidence
-   * of how long a replica has been inactive: ZooKeeper does not record when is_active was deleted.
+   * The age of the first log entry that the replica has not copied. A running replica copies entries immediately, so
+   * this shows how long it has been inactive. There is no other evidence, because ZooKeeper does not record when
+   * is_active was deleted.
    */
   readonly missedMs: number | undefined;
 }
 
 export const countBacklog = ({ toCopy = 0, queued = 0 }: Replica): number => toCopy + queued;
 
-/** A busy replica always has a queue, and a large merge stays in it for hours. Only late inserts hide rows. */
+/**
+ * Returns whether the replica is behind, judged mainly by delayed inserts, because only those hide rows from queries. A
+ * busy replica always has a queue, and a large merge can stay in it for hours.
+ */
 export const isBehind = ({ insertDelayMs, missedMs = 0, oldest }: Replica): boolean =>
   Math.max(insertDelayMs, missedMs) > MAX_DELAY_MS || (oldest?.ageMs ?? 0) > DAY_MS;
 
-/** @returns null if the replica was dropped after its name was listed */
+/** @returns The replica, or null if it was dropped after its name was listed. */
 export async function readReplica(tree: Tree, hasMutations: boolean): Promise<ReplicaZnodes | null> {
   const node = await tree.stat('');
   if (node === null) return null;
@@ -86,15 +93,15 @@ export async function readReplica(tree: Tree, hasMutations: boolean): Promise<Re
 
 async function measureInsertDelay(tree: Tree, oldest: Seen<ZNode>): Promise<number> {
   if (oldest && /^(get|attach) /.test(actionOf(oldest.text))) return oldest.ageMs ?? 0;
-  // A merge at the head of the queue can hide the inserts behind it. This znode is 0 unless an insert is waiting.
+  // A merge at the head of the queue can hide the inserts behind it. This znode holds 0 unless an insert is waiting.
   const waitingSince = await tree.read('min_unprocessed_insert_time');
   return asNumber(waitingSince?.text) ? (waitingSince?.unchangedMs ?? 0) : 0;
 }
 
-/** @param next the sequence number of the table's next log entry */
+/** @param next The sequence number of the table's next log entry. */
 export async function measureBacklog(table: Tree, replica: ReplicaZnodes, next: number | undefined): Promise<Replica> {
   const { pointer, isNew, isCloning } = replica;
-  // A replica that is cloning takes over its source's log pointer, so its own means nothing yet.
+  // A cloning replica will adopt its source's log pointer, so its own pointer is not meaningful yet.
   if (next === undefined || pointer === undefined || isNew || isCloning)
     return { ...replica, toCopy: undefined, missedMs: undefined };
   const missed = pointer < next ? await table.stat(`log/log-${String(pointer).padStart(10, '0')}`) : null;

@@ -1,4 +1,7 @@
-/** Finds replicated tables by their shape, since their paths are free, and reads them (StorageReplicatedMergeTree). */
+/**
+ * Finds and reads replicated tables (StorageReplicatedMergeTree). A table can be at any path, so it is recognised by
+ * its children.
+ */
 
 import { joinPath, splitSequence } from '../../../../core/model/zpath.ts';
 import { countOf } from '../kit/lens.ts';
@@ -7,12 +10,12 @@ import { lineOf } from './entries.ts';
 import { LISTED_MAX, measureBacklog, readReplica, type Replica, type ReplicaZnodes } from './replica.ts';
 
 const OF_TABLE = ['metadata', 'columns', 'log', 'blocks', 'block_numbers', 'replicas'];
-/** Subtrees that are large, and hold no table. */
+/** These subtrees can be large and never contain a table. */
 const NO_TABLES = ['task_queue', 'zero_copy', 'sessions', 'access', 'backups', 'zookeeper'];
 const MUTATIONS_READ_MAX = 20;
 
 export interface Table {
-  /** `database.table`, where a replica says it. */
+  /** `database.table` if a replica records the name, and otherwise the table's path. */
   readonly name: string;
   readonly database: string;
   readonly table: string;
@@ -20,26 +23,32 @@ export interface Table {
   readonly lacks: readonly string[];
   readonly log: number | undefined;
   readonly blocks: number | undefined;
-  /** Also those that were dropped: their counters stay. */
+  /** The number of partitions, including dropped ones, because their block counters remain. */
   readonly partitions: number | undefined;
   readonly replicas: readonly Replica[];
-  /** Whether it has replicas, and all of them are known to be inactive. */
+  /** Whether the table has replicas and all of them are known to be inactive. */
   readonly isOffline: boolean;
-  /** The oldest of those that some replica has not done. */
+  /** The oldest mutations that at least one replica has not finished. */
   readonly mutations: readonly (ZNode & { readonly waitsFor: readonly string[] })[];
 }
 
-/** Also one that has lost some of its nodes. A Replicated database has three of them. */
+/**
+ * Returns whether these children belong to a table, even one that has lost some znodes. The threshold is four, because
+ * a Replicated database has three of the same names.
+ */
 export const isTable = (names: readonly string[]): boolean => countOf(names, OF_TABLE) >= 4;
 
-/** The children in which tables may lie. */
+/** Returns the paths of the children that may contain tables. */
 export function waysOn(path: string, names: readonly string[]): string[] {
   if (names.includes('max_log_ptr')) return [];
   const isTop = path === '/' || names.includes('task_queue') || names.includes('tables');
   return names.filter((name) => !isTop || !NO_TABLES.includes(name)).map((name) => joinPath(path, name));
 }
 
-/** Each table is read as soon as it is met, so that a bound leaves whole tables out and not parts of all. */
+/**
+ * Reads each table as soon as it is found. If the request budget runs out, some tables are then missing instead of all
+ * being incomplete.
+ */
 export async function readTables(tree: Tree): Promise<Table[]> {
   const tables: Table[] = [];
   const waiting = [tree.root];

@@ -1,4 +1,7 @@
-/** Reads and checks the file of somebody's own lens (docs/writing-a-lens.md). It is data: nothing in it is run. */
+/**
+ * Parses and validates a custom lens file (see docs/writing-a-lens.md). The file is only data, and nothing in it is
+ * executed.
+ */
 
 import { parse, printParseErrorCode, type ParseError } from 'jsonc-parser';
 import * as v from 'valibot';
@@ -62,7 +65,7 @@ const Where = v.pipe(
   }),
 );
 
-/** Which nodes. `ephemeral`: the answer depends on ephemeral nodes. */
+/** These fields select znodes. `ephemeral` declares that the result depends on ephemeral znodes. */
 const selection = {
   path: Pattern,
   where: v.optional(Where),
@@ -109,7 +112,11 @@ const LensFile = object({
 export type LensFile = v.InferOutput<typeof LensFile>;
 export type Selection = NonNullable<LensFile['recognise']['confirm']>;
 
-/** JSON, with comments and trailing commas. @returns what is wrong and where, as a string */
+/**
+ * Parses a lens file, which is JSON that may contain comments and trailing commas.
+ *
+ * @returns The definition, or a string that says what is wrong and where.
+ */
 export function parseLensFile(text: string): LensFile | string {
   const errors: ParseError[] = [];
   let json: unknown;
@@ -134,7 +141,7 @@ export function parseLensFile(text: string): LensFile | string {
     .join('; ');
 }
 
-/** A `{name}` in a text that its path does not give. */
+/** Returns an error message for the first `{name}` in a text that the corresponding path pattern does not capture. */
 function unknownName({ nodes, tables, questions, findings }: LensFile): string | undefined {
   const check = (place: string, path: string, texts: readonly string[], given: readonly string[] = []): string[] => {
     const known = [...partsOf(path).map(captureOf), ...given];

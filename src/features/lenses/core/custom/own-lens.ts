@@ -1,4 +1,4 @@
-/** Makes a lens of what its file says. */
+/** Creates a lens from a custom lens file. */
 
 import type { LensAnswer, LensColumn, LensFinding, LensTable } from '../../contract.ts';
 import { fieldsAt, fieldText, parseJson, parseJsonPath } from '../../../../core/filter/json-path.ts';
@@ -27,7 +27,7 @@ const KINDS = new Map<string, LensColumn['kind']>([
 type ReadNode = NodeFacts & { readonly text: string };
 type Chosen = ReadNode & { readonly captures: Captures };
 
-/** @param id by which it is asked for: its file's name */
+/** @param id The ID by which the lens is requested, which is its file's name. */
 export function ownLens(id: string, file: LensFile): Lens {
   const {
     name,
@@ -45,7 +45,8 @@ export function ownLens(id: string, file: LensFile): Lens {
       if (countOf(names, children) < children.length) return null;
       const certain =
         confirm === undefined || (await new OwnReading(file, tree).select(confirm, CONFIRMING_MAX)).length > 0;
-      // Where the nodes that would confirm it are missing, the product may just be down.
+      // If the confirming znodes are missing, the product may only be down. If they exist but do not match, this is
+      // another product.
       if (
         !certain &&
         (await expand(tree, confirm.path, CONFIRMING_MAX)).some(({ path }) => !tree.reader.denied.has(path))
@@ -76,7 +77,10 @@ export function ownLens(id: string, file: LensFile): Lens {
   };
 }
 
-/** Keys for JSON from labels: `Runs on` is `runs_on`. Each is unique, and none is a number, which objects would move to the front. */
+/**
+ * Derives unique JSON keys from labels, for example `runs_on` from `Runs on`. No key is numeric, because objects order
+ * numeric keys first.
+ */
 function keysFor(labels: readonly string[]): string[] {
   const keys = labels.map((label) =>
     label
@@ -87,7 +91,7 @@ function keysFor(labels: readonly string[]): string[] {
   return keys.map((key, index) => (keys.indexOf(key) === index ? key : `${key}-${index + 1}`));
 }
 
-/** One reading by one file; each node is read once. */
+/** Evaluates a lens file once against a tree. Each znode is read at most once. */
 class OwnReading {
   readonly #file: LensFile;
   readonly #tree: Tree;
@@ -127,7 +131,7 @@ class OwnReading {
     }));
     const texts = {
       tone,
-      // The lens's author wrote the condition, and these znodes were read and match it.
+      // The finding is confirmed, because these znodes were read and match the condition that the lens's author wrote.
       confidence: 'confirmed' as const,
       title,
       text,
@@ -198,7 +202,7 @@ class OwnReading {
     if (show === 'value') return shown(below, text);
     const json = parseJson(text);
     const fields = json === null ? [] : fieldsAt(json, parseJsonPath(show) ?? []);
-    // `$.*` does not say what the fields are called.
+    // A path such as `$.*` does not name its fields, so each field's own name is checked for secrets.
     const values = fields.map((field) =>
       shown(field.parent?.type === 'property' ? String(field.parent.children?.[0]?.value) : '', fieldText(text, field)),
     );

@@ -5,9 +5,9 @@ import { asList, asObject, asText, commaList, parseAny, parseObject, type Json }
 import type { Tree } from '../kit/tree.ts';
 import { paramOf, type Offer, type Url } from './url.ts';
 
-/** The values of further instances of one application are not read, so their exports stay unknown. */
+/** Only this many instances of an application are read. The exports of the others remain unknown. */
 const MAX_INSPECTED_INSTANCES = 20;
-/** Of the versions and groups below one znode in `metadata`. */
+/** The maximum number of versions and groups that are read below one znode in `metadata`. */
 const MAX_DEFINITION_VARIANTS = 20;
 
 export interface Instance {
@@ -18,9 +18,12 @@ export interface Instance {
 }
 
 export interface InstanceDetails {
-  /** Undefined if the instance does not list them. */
+  /** The instance's protocols, or undefined if it does not list them. */
   readonly protocols: readonly string[] | undefined;
-  /** What it exports. Undefined unless it publishes its metadata to ZooKeeper (`metadata-type=remote`). */
+  /**
+   * The services that the instance exports. Undefined unless it publishes its metadata to ZooKeeper
+   * (`metadata-type=remote`).
+   */
   readonly exports: readonly Json[] | undefined;
 }
 
@@ -28,20 +31,20 @@ export class ApplicationReader {
   readonly #tree: Tree;
   readonly #values = new Map<string, Promise<Json | null>>();
 
-  /** @param tree rooted at the registry: `/dubbo`, or `/GROUP` */
+  /** @param tree The registry's subtree: `/dubbo` or `/GROUP`. */
   constructor(tree: Tree) {
     this.#tree = tree;
   }
 
-  /** The applications that have ever exported an interface: Dubbo never removes a mapping. */
+  /** Returns the applications that have ever exported an interface. Dubbo never removes a mapping. */
   async readMapping(name: string): Promise<readonly string[] | undefined> {
     const node = await this.#tree.read(`mapping/${name}`);
     if (node == null) return node === null ? [] : undefined;
-    // Before 3.0, the applications are children.
+    // Before Dubbo 3.0, each application is a child of the mapping znode.
     return node.stat.numChildren > 0 ? this.#tree.names(node.path) : commaList(node.text);
   }
 
-  /** Whether instances may exist that no mapping here leads to, because the metadata center is elsewhere. */
+  /** Returns whether instances may exist that have no mapping here, because the metadata center is elsewhere. */
   async mayHaveUnmappedInstances(): Promise<boolean> {
     if ((await this.#tree.stat('mapping')) != null) return false;
     if (this.#isDefaultRoot) return (await this.#tree.count(this.#servicesPath)) !== 0;
@@ -50,9 +53,10 @@ export class ApplicationReader {
   }
 
   /**
-   * From 3.0.9, a registry group holds the instances too. Otherwise they are in `/services`
-   * (CuratorFrameworkUtils.getRootPath).
-   * @param consumers their releases show whether a group still uses `/services`
+   * Lists an application's instances. Since Dubbo 3.0.9, a registry group stores its own instances. Otherwise they are
+   * in `/services` (CuratorFrameworkUtils.getRootPath).
+   *
+   * @param consumers The consumers, whose releases show whether a group still uses `/services`.
    */
   async listInstances(application: string, consumers: readonly Url[]): Promise<Instance[] | undefined> {
     const hasOldRelease = consumers.some((each) => /^(2\.7\.|3\.0\.[0-8]\b)/.test(paramOf(each, 'release')));
@@ -67,7 +71,7 @@ export class ApplicationReader {
         instances.push({ application, address, path: `${folder}/${address}`, isInspectable });
       }
     }
-    // A chroot or an export of the registry hides `/services`.
+    // With a chroot or an export of only the registry, `/services` is not visible, so an empty list proves nothing.
     return this.#tree.root === '/' && instances.length === 0 ? undefined : instances;
   }
 
@@ -84,11 +88,12 @@ export class ApplicationReader {
   }
 
   /**
-   * The versions and groups in which an application has ever exported an interface, by its service definitions.
-   * Returns undefined if there are none, or if some could not be read.
+   * Reads the service definitions to find the versions and groups in which an application has ever exported an
+   * interface. Returns undefined if there are none, or if some could not be read.
    */
   async readDefinitions(name: string, application: string, consumers: readonly Url[]): Promise<Offer[] | undefined> {
-    // Usually every consumer's version is defined, which takes one request for each to find out.
+    // Usually a definition exists for every consumer's version. Checking that takes only one request per consumer, so
+    // it is tried before a scan.
     const wanted = new Map<string, Offer>();
     for (const consumer of consumers) {
       const version = paramOf(consumer, 'version');

@@ -1,20 +1,20 @@
-/** Decides whether each consumer of an interface finds a provider. Pure. */
+/** Determines whether each consumer of a Dubbo interface has a matching provider. */
 
 import type { Confidence } from '../../../../core/model/confidence.ts';
 import { accepts, usesInstances, type Offer, type Url } from './url.ts';
 
 export interface Offers {
-  /** From the enabled URLs in `providers`. Every consumer sees them. */
+  /** The offers from the enabled URLs in `providers`, which every consumer can see. */
   readonly byInterface: readonly Offer[];
-  /** What application instances are known to export. */
+  /** The offers that application instances are known to export. */
   readonly byInstance: readonly Offer[];
-  /** What instances without published metadata may export, judging by what their application once exported. */
+  /** The offers that instances without published metadata may export, based on their application's past exports. */
   readonly possible: readonly Offer[];
 }
 
 export interface UnservedConsumer<Consumer extends Url = Url> {
   readonly consumer: Consumer;
-  /** `interfaceOnly`: an instance offers what it needs, but it does not look for instances. */
+  /** `interfaceOnly` means that an instance offers the service, but the consumer does not use instance discovery. */
   readonly reason: 'noProvider' | 'mismatch' | 'interfaceOnly';
   readonly confidence: Confidence;
 }
@@ -31,7 +31,7 @@ const acceptsAny = (consumer: Url, offers: readonly Offer[]): boolean =>
 export const isServed = (consumer: Url, { byInterface, byInstance }: Omit<Offers, 'possible'>): boolean =>
   acceptsAny(consumer, byInterface) || (usesInstances(consumer) && acceptsAny(consumer, byInstance));
 
-/** @param mayMissInstances whether instances may exist that `offers` does not cover */
+/** @param mayMissInstances Whether instances may exist that `offers` does not include. */
 export function judgeConsumers<Consumer extends Url>(
   consumers: readonly Consumer[],
   offers: Offers,

@@ -90,7 +90,10 @@ async function readRegistry(tree: Tree): Promise<Registry> {
   return { services, providers, ruleFiles };
 }
 
-/** True where a name is one of Dubbo's URLs; false where only its empty folders are there; else null. */
+/**
+ * Returns true if a znode name is a Dubbo URL, false if only Dubbo's empty folders exist, and null if this is not a
+ * Dubbo registry.
+ */
 async function hasUrls(tree: Tree, interfaces: readonly string[]): Promise<boolean | null> {
   let hasFolders = false;
   for (const name of interfaces.slice(0, PROBES_MAX)) {
@@ -149,7 +152,7 @@ function checkConsumers(services: readonly LocatedService[]): LensFinding[] {
       const consumers = affected.map(({ consumer }) => consumer);
       return consumers.length === 0 ? [] : [{ name, path, offers, consumers, confidence }];
     });
-    // An inferred interface gets a separate finding, so that each interface has the same label as in Services.
+    // Interfaces are grouped by confidence, so that each one has the same confidence label as in the Services view.
     return [...grouped(subjects, ({ confidence }) => confidence).values()].flatMap((same) =>
       finding(code, same, ({ consumers, offers }) => ({
         consumers: some(consumers.map(applicationOf)),
@@ -177,7 +180,7 @@ function checkProviders({ services, providers }: Registry): LensFinding[] {
   const persistent = providers.filter(({ node }) => node?.session === null);
   const disabled = providers
     .filter(({ state }) => state === 'disabled')
-    // Consumers that find the instance follow its metadata, which need not agree with its URL.
+    // Consumers that discover the instance use its metadata, which may disagree with its URL.
     .map((provider) => ({ ...provider, confidence: provider.hasInstance ? ('inferred' as const) : undefined }));
   const partlyDisabled = providers.filter(({ state }) => state === 'partlyDisabled');
   const local = providers.filter(({ address }) => /^(127\.|localhost:|169\.254\.|172\.17\.0\.)/.test(address));
@@ -196,7 +199,7 @@ function describeState({ state, node }: ProviderZnode): Cell {
   return node?.session === null ? toned('risky', WORDS.static) : say(WORDS.registered);
 }
 
-/** What a rule does, without the parameters that every rule has. */
+/** Formats a rule's parameters, except those that every rule has. */
 const describeEffect = ({ params }: Entry): string =>
   fieldsOf(params)
     .filter(([name]) => !['category', 'dynamic'].includes(name))

@@ -1,4 +1,4 @@
-/** What each of Dubbo's nodes is. */
+/** Describes the purpose of each of Dubbo's znodes. */
 
 import { fieldsOf, parseObject, type Fields } from '../kit/fields.ts';
 import type { NodeKind } from '../kit/lens.ts';

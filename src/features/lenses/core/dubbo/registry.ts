@@ -9,28 +9,31 @@ import { ApplicationReader, type Instance } from './applications.ts';
 import { isServed, judgeConsumers, type ConsumerVerdicts, type Offers } from './consumers.ts';
 import { disables, paramOf, parseUrl, toOffer, type Offer, type Url } from './url.ts';
 
-/** Znodes beside the interfaces. */
+/** The children of the registry's root that are not interfaces. */
 export const RESERVED_NAMES = ['config', 'mapping', 'metadata'];
 const INTERFACE_FOLDERS = ['providers', 'consumers', 'configurators', 'routers'];
-/** The znode of a crashed process outlives its restart by one session timeout, which is 60 s by default. */
+/** After a process crashes and restarts, its old znode remains for one session timeout, which is 60 s by default. */
 export const SESSION_EXPIRY_GRACE_MS = 2 * MINUTE_MS;
 
 export interface Entry extends Url {
-  /** Of the interface. */
+  /** The name of the interface. */
   readonly name: string;
   readonly path: string;
 }
 
 export interface Provider extends Entry {
-  /** `partlyDisabled`: an override disables its URL, but consumers that find its application instance still call it. */
+  /**
+   * `partlyDisabled` means that an override disables the provider's URL, but consumers that discover its application
+   * instance still call it.
+   */
   readonly state: 'enabled' | 'disabled' | 'partlyDisabled';
   readonly hasInstance: boolean;
 }
 
 export interface Duplicate {
-  /** The oldest first. */
+  /** The duplicate registrations, oldest first. */
   readonly providers: readonly Provider[];
-  /** The older znodes are ephemeral, and their sessions may be about to expire. */
+  /** Whether the older znodes are ephemeral and their sessions may be about to expire. */
   readonly isExpiring: boolean;
 }
 
@@ -40,20 +43,23 @@ export interface Service extends ConsumerVerdicts<Entry> {
   readonly consumers: readonly Entry[];
   readonly rules: readonly Entry[];
   readonly duplicates: readonly Duplicate[];
-  /** The applications that are mapped to it. */
+  /** The applications that are mapped to the interface. */
   readonly applications: readonly string[];
-  /** Their instances, except those that are known not to export it. */
+  /** The instances of those applications, except instances that are known not to export the interface. */
   readonly instances: readonly Instance[];
-  /** Provider URLs, plus instances that export it without one. Null if it has only instances with unknown exports. */
+  /**
+   * The number of provider URLs, plus the instances that export the interface without a URL. Null if there are only
+   * instances with unknown exports.
+   */
   readonly providerCount: number | null;
   readonly offers: Offers;
-  /** Whether all providers and instances could be listed. Otherwise no consumer is judged. */
+  /** Whether all providers and instances could be listed. If not, no consumer is reported as unserved. */
   readonly isComplete: boolean;
-  /** Consumers for which no provider was seen, while the lists are incomplete. */
+  /** The consumers without a known provider, if `isComplete` is false. */
   readonly unjudged: readonly Entry[];
 }
 
-/** The children of an interface's znodes. Undefined where they could not be listed. */
+/** The children of an interface's `providers` and `consumers` znodes. A list is undefined if it could not be read. */
 export interface InterfaceListing {
   readonly providers: readonly string[] | undefined;
   readonly consumers: readonly string[] | undefined;
@@ -73,13 +79,16 @@ export class RegistryReader {
   readonly #applications: ApplicationReader;
   #ruleFiles: Promise<Match[]> | undefined;
 
-  /** @param tree rooted at the registry: `/dubbo`, or `/GROUP` */
+  /** @param tree The registry's subtree: `/dubbo` or `/GROUP`. */
   constructor(tree: Tree) {
     this.#tree = tree;
     this.#applications = new ApplicationReader(tree);
   }
 
-  /** Every interface that has a znode or a mapping. In a registry group, applications are their siblings. */
+  /**
+   * Reads every interface that has a znode or a mapping. In a registry group, application znodes are siblings of the
+   * interfaces and are skipped.
+   */
   async readServices(): Promise<Service[]> {
     const mapped = new Set(await this.#tree.names('mapping'));
     const listed = (await this.#tree.names(''))?.filter((name) => !RESERVED_NAMES.includes(name)) ?? [];
@@ -94,7 +103,7 @@ export class RegistryReader {
     });
   }
 
-  /** The paths of the YAML rules, which Dubbo has had since 2.7. */
+  /** Returns the paths of the YAML rule files, which exist since Dubbo 2.7. */
   async listRuleFiles(): Promise<string[]> {
     this.#ruleFiles ??= expand(this.#tree, 'config/*/*.{configurators,condition-router,tag-router,script-router}');
     return (await this.#ruleFiles).map(({ path }) => path);

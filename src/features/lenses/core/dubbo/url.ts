@@ -5,12 +5,15 @@ import { commaList } from '../kit/fields.ts';
 
 export interface Url {
   readonly protocol: string;
-  /** Without user and password. */
+  /** The host and port, without the user name and password. */
   readonly address: string;
   readonly params: Readonly<Record<string, string>>;
 }
 
-/** One way to call an interface. A field is undefined if the znodes do not reveal it. */
+/**
+ * A combination of version, group and protocol with which an interface can be called. A field is undefined if the
+ * znodes do not reveal it.
+ */
 export interface Offer {
   readonly version: string | undefined;
   readonly group: string | undefined;
@@ -29,7 +32,10 @@ export function parseUrl(name: string): Url | null {
   return { protocol, address: authority.slice(authority.lastIndexOf('@') + 1), params: Object.fromEntries(pairs) };
 }
 
-/** Up to Dubbo 2.6, a setting for all services of an application has the prefix `default.`. */
+/**
+ * Returns a URL parameter. It falls back to `default.<name>`, which Dubbo 2.6 and earlier use for application-wide
+ * settings.
+ */
 export const paramOf = ({ params }: Url, name: string): string => params[name] ?? params[`default.${name}`] ?? '';
 
 export const toOffer = (provider: Url): Offer => ({
@@ -38,7 +44,10 @@ export const toOffer = (provider: Url): Offer => ({
   protocol: provider.protocol,
 });
 
-/** Follows UrlUtils.isMatch, ProtocolServiceKey.Matcher and RegistryDirectory.checkProtocolValid. */
+/**
+ * Returns whether a consumer can use an offer. It follows UrlUtils.isMatch, ProtocolServiceKey.Matcher and
+ * RegistryDirectory.checkProtocolValid.
+ */
 export function accepts(consumer: Url, offer: Offer): boolean {
   const matches = (wanted: string, offered: string | undefined): boolean =>
     offered === undefined || wanted === '*' || [wanted, ...commaList(wanted)].includes(offered);

@@ -20,7 +20,10 @@ export const ELECTOR_NAMES = [LOCK, CRUMB];
 
 export const finding = findingsBy(FINDINGS);
 
-/** Who is elected, and the fields of its message from number 1 on: the election's name, then its own id. */
+/**
+ * The kind of daemon that is elected, and the names of its protobuf fields starting at number 1. The first two are the
+ * election's name and the candidate's ID.
+ */
 export interface Role {
   readonly role: 'NameNode' | 'ResourceManager';
   readonly fields: readonly string[];
@@ -37,13 +40,16 @@ export interface Election {
   readonly path: string;
   readonly lock: Seen<Claim>;
   readonly crumb: Seen<Claim>;
-  /** The breadcrumb still names the previous holder. The winner replaces it after fencing, and then becomes active. */
+  /**
+   * Whether the breadcrumb still names the previous holder. The winner replaces it after fencing, and then becomes
+   * active.
+   */
   readonly isFencing: boolean;
-  /** The lock belongs to no session, so no candidate can win the election. */
+  /** Whether the lock is a persistent znode, in which case no candidate can ever win the election. */
   readonly isPersistent: boolean;
 }
 
-/** A message's fields by name; those of later releases by number. */
+/** Decodes the protobuf fields of a lock or breadcrumb. Unknown fields from later releases are labelled by number. */
 export function fieldsIn({ data }: ZNode, { fields }: Role): Fields {
   return (protobufFields(data) ?? []).map(({ number, value }) => [
     fields[number - 1] ?? `#${number}`,
@@ -70,10 +76,11 @@ async function readLock(election: Tree): Promise<Seen<ZNode>> {
   return election.readLeader(LOCK, (path) => election.read(path));
 }
 
-/** Reads the elections of these names below the tree's root. */
+/** Reads the elections with the given names, which are children of the tree's root. */
 export function readElections(tree: Tree, names: readonly string[] | undefined, role: Role): Promise<Election[]> {
   return tree.each(names, async (name) => {
-    // The winner writes the lock first. Reading in the same order means that a finished takeover is seen as finished.
+    // The winner writes the lock before the breadcrumb. Reading them in the same order ensures that a finished takeover
+    // is not reported as in progress.
     const stored = claimOf(tree, await readLock(tree.at(name)), role);
     const lock = stored === null && tree.live === undefined ? undefined : stored;
     const crumb = claimOf(tree, await tree.read(`${name}/${CRUMB}`), role);
@@ -97,7 +104,10 @@ async function firstOfLatch(tree: Tree): Promise<Seen<Claim>> {
   return node && { ...node, id: node.text, address: '', fields: [] };
 }
 
-/** Whether one of the first elections has a value of Hadoop's; null where one has other things in it. */
+/**
+ * Returns true if one of the first three elections holds a Hadoop value, false if they are all empty or unreadable, and
+ * null if one holds other data or there are none.
+ */
 export async function isConfirmed(tree: Tree, names: readonly string[], role: Role): Promise<boolean | null> {
   const elections = await readElections(tree, names.slice(0, 3), role);
   if (elections.some(({ lock, crumb }) => lock ?? crumb)) return true;
@@ -112,7 +122,7 @@ function formatClaim({ id, address }: Claim): string {
   return address === '' ? id : `${id} (${address})`;
 }
 
-/** The values that the texts of a finding about this election can use. */
+/** Returns the template parameters for a finding about this election. */
 export function describeElection({ lock, crumb }: Election): Facts {
   return { winner: lock ? formatClaim(lock) : '', last: crumb ? formatClaim(crumb) : say(WORDS.unknown) };
 }
@@ -139,7 +149,7 @@ function describeElections(elections: readonly Election[], { role }: Role): Phra
   return held[0] === undefined ? null : say(WORDS.active, { role, n: held.length, id: held[0].id });
 }
 
-/** The headline, answers and table that the HDFS and YARN lenses share. */
+/** Builds the headline, answers and table that the HDFS and YARN lenses share. */
 export function summarizeElections(elections: readonly Election[], role: Role): Omit<Reading, 'findings'> {
   return {
     headline: describeElections(elections, role),

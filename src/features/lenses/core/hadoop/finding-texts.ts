@@ -1,4 +1,4 @@
-/** The findings of the HDFS and YARN lenses. test/products/hdfs.test.ts and yarn.test.ts reproduce them. */
+/** The findings of the HDFS and YARN lenses. The product tests reproduce them with a real Hadoop. */
 
 const CHECK_NAME_NODES = [
   'Check which NameNode is active.',

@@ -1,4 +1,7 @@
-/** HDFS with automatic failover: which NameNode is active in each nameservice (ZKFailoverController, HAZKInfo.proto). */
+/**
+ * Defines the lens for HDFS automatic failover, which shows the active NameNode of each nameservice
+ * (ZKFailoverController, HAZKInfo.proto).
+ */
 
 import { nodeName } from '../../../../core/model/zpath.ts';
 import type { Lens } from '../kit/lens.ts';

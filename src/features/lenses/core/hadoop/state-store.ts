@@ -10,7 +10,10 @@ import type { Election } from './elector.ts';
 const MASTER_KEYS = 'RMDTSecretManagerRoot/RMDTMasterKeysRoot';
 const HIERARCHIES = 'HIERARCHIES';
 const MAX_SIZED_APPLICATIONS = 200;
-/** A clean stop deletes the breadcrumb, so a rolling restart never raises its version. */
+/**
+ * A breadcrumb version this high indicates failed takeovers. A clean stop deletes the breadcrumb, so a rolling restart
+ * never raises its version.
+ */
 const FAILED_TAKEOVERS = 3;
 const SLOW_RECOVERY_MS = 10 * MINUTE_MS;
 
@@ -25,7 +28,7 @@ export interface Recovery {
  * stores a new master key only after that (ResourceManager.RMActiveServices.serviceStart).
  */
 export async function readRecovery(store: Tree, elections: readonly Election[]): Promise<Recovery | null> {
-  // The epoch is read first, so that a recovery which ends during this reading counts as finished.
+  // The epoch is read first, so that a recovery that ends during these reads counts as finished.
   const epoch = await store.stat('EpochNode');
   const keyName = (await store.names(MASTER_KEYS))?.at(-1);
   const key = keyName === undefined ? undefined : await store.stat(`${MASTER_KEYS}/${keyName}`);
@@ -58,9 +61,9 @@ interface ApplicationPath {
 }
 
 export interface StoredApplications {
-  /** Undefined if a part of the store could not be listed. */
+  /** The total number of applications, or undefined if a part of the store could not be listed. */
   readonly count: number | undefined;
-  /** The applications directly below RMAppRoot, which a ResourceManager lists in one reply. */
+  /** The number of applications directly below RMAppRoot, which a ResourceManager lists in one reply. */
   readonly flatCount: number | undefined;
   /** The newest applications, largest first. */
   readonly newest: readonly NodeFacts[];
@@ -82,7 +85,7 @@ async function listSplitApplications(tree: Tree): Promise<{ applications: Applic
   return { isComplete, applications: paths.map((path) => ({ name: path.split('/').slice(2).join(''), path })) };
 }
 
-/** @param tree the subtree at RMAppRoot */
+/** @param tree The subtree at RMAppRoot. */
 export async function readApplications(tree: Tree): Promise<StoredApplications> {
   const flat = (await tree.names(''))?.filter((name) => name.startsWith('application_'));
   const split = await listSplitApplications(tree);

@@ -1,4 +1,7 @@
-/** YARN: which ResourceManager is active, and what it has to load from its store (ZKRMStateStore). Its root is the parent of both. */
+/**
+ * Defines the lens for YARN, which shows the active ResourceManager and the state that it must load (ZKRMStateStore).
+ * The lens's root is the parent of both the election and the store.
+ */
 
 import { countOf, type Lens } from '../kit/lens.ts';
 import { counted, joined, say, size } from '../kit/phrases.ts';

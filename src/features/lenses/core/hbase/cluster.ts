@@ -13,7 +13,10 @@ import {
 } from './values.ts';
 
 export const META = 'meta-region-server';
-/** HBase 2.6 moves these into the master's own store and deletes the znodes, so a missing znode does not mean "on". */
+/**
+ * HBase 2.6 moves these switches into the master's own store and deletes the znodes, so a missing znode does not mean
+ * "on".
+ */
 export const SWITCHES = ['balancer', 'normalizer', 'switch/split', 'switch/merge', 'snapshot-cleanup'] as const;
 
 type Decoded<Decode> = Decode extends Decoder<infer Value> ? NodeFacts & Value : never;
@@ -34,7 +37,7 @@ export interface ReplicationQueue {
   readonly wals: number | undefined;
 }
 
-/** A list is undefined if it could not be read. */
+/** The state of an HBase cluster. A list is undefined if it could not be read. */
 export interface Cluster {
   readonly root: string;
   readonly isRunning: boolean | undefined;
@@ -49,7 +52,9 @@ export interface Cluster {
   readonly queues: readonly ReplicationQueue[];
 }
 
-/** A value that cannot be decoded is unknown, and is reported as malformed. */
+/**
+ * Reads and decodes a znode. If the value cannot be decoded, it is recorded as malformed and the result is undefined.
+ */
 async function readValue<Value>(tree: Tree, path: string, decode: Decoder<Value>): Promise<Seen<NodeFacts & Value>> {
   const znode = await tree.read(path);
   if (znode == null) return znode;
@@ -90,7 +95,7 @@ async function readQueues(tree: Tree): Promise<ReplicationQueue[]> {
   }));
 }
 
-/** Reads what matters most first, because a large cluster can exhaust the request budget. */
+/** Reads the most important znodes first, because a large cluster can exhaust the request budget. */
 export async function readCluster(tree: Tree): Promise<Cluster> {
   const running = await tree.stat('running');
   const meta = await readValue(tree, META, decodeMetaLocation);

@@ -1,4 +1,4 @@
-/** The findings of the HBase lens. test/products/hbase.test.ts reproduces them. */
+/** The findings of the HBase lens. The product tests reproduce them with a real HBase. */
 
 const START_MASTER = [
   'Start a master without --backup. A master that was started with --backup waits until another master has been active.',

@@ -10,7 +10,7 @@ import { FINDINGS } from './finding-texts.ts';
 
 /** Moving hbase:meta, or assigning it on the first start, normally takes seconds. */
 const META_TRANSITION_MS = MINUTE_MS;
-/** A queue that keeps up holds one WAL, or one per group with the multiwal provider. */
+/** A healthy replication queue holds one WAL, or one per group with the multiwal provider. */
 export const BACKLOG_WALS = 10;
 
 const finding = findingsBy(FINDINGS);

@@ -1,4 +1,4 @@
-/** HBase: its masters and region servers, the location of hbase:meta, its switches, and replication. */
+/** Defines the lens for HBase: masters, region servers, the location of hbase:meta, switches and replication. */
 
 import type { LensAnswer, Phrase } from '../../contract.ts';
 import type { Fields } from '../kit/fields.ts';
@@ -24,7 +24,7 @@ import {
 
 type Scalar = string | number | bigint | boolean | undefined;
 
-/** Shows the decoded value of an open znode, field by field. */
+/** Returns a function that decodes a znode's value into fields for display. */
 function showFields(decode: Decoder<Readonly<Record<string, Scalar>>>): (znode: ZNode) => Fields {
   return ({ data }) =>
     Object.entries(decode(data) ?? {}).flatMap(([name, value]): Fields =>

@@ -46,7 +46,7 @@ function buildReplicationTables(cluster: Cluster): LensTable[] {
   ];
 }
 
-/** Tables of optional features are left out when they are empty. */
+/** Builds all tables. The tables of optional features are omitted if they are empty. */
 export function buildTables(cluster: Cluster): LensTable[] {
   const { meta, metaReplicas } = cluster;
   const switches = [...cluster.switches].flatMap(([name, value]) => (value ? [{ ...value, name }] : []));

@@ -1,4 +1,7 @@
-/** Decodes the values of HBase's znodes: protobuf messages behind the prefix of ZKMetadata and the magic `PBUF`. */
+/**
+ * Decodes the values of HBase's znodes. Each is a protobuf message that follows the ZKMetadata prefix and the magic
+ * `PBUF`.
+ */
 
 import { plainText } from '../../../../core/values/charsets/unicode.ts';
 import { behindPbuf, protobufFields, type ProtobufField } from '../../../../core/values/readers/protobuf.ts';
@@ -95,13 +98,13 @@ export const decodeSwitch = createDecoder((message) => {
   return value === undefined ? null : { enabled: value !== 0n };
 });
 
-/** The peer's configuration is left out, because it can contain credentials. */
+/** Decodes a replication peer without its configuration, which can contain credentials. */
 export const decodePeer = createDecoder((message) => ({
   clusterKey: shown('cluster', getText(message, 1) ?? ''),
   endpoint: getText(message, 2),
 }));
 
-/** Unlike a switch, ReplicationState has 0 for ENABLED. */
+/** ReplicationState uses 0 for ENABLED, which is the opposite of a switch. */
 export const decodePeerState = createDecoder((message) => {
   const state = getInteger(message, 1);
   return state === 0n || state === 1n ? { enabled: state === 0n } : null;

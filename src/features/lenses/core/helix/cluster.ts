@@ -5,19 +5,22 @@ import type { Seen } from '../kit/reader.ts';
 import type { Tree } from '../kit/tree.ts';
 import { readRecord, type HelixRecord } from './records.ts';
 
-/** Messages have random names, so a sample of a long queue shows its age. */
+/** Messages have random names, so the first few are a fair sample of a long queue's age. */
 const MAX_MESSAGES_PER_INSTANCE = 20;
 
 export interface Instance {
   readonly name: string;
   readonly path: string;
-  /** Its znode in LIVEINSTANCES. */
+  /** The instance's znode in LIVEINSTANCES. */
   readonly live: Seen<HelixRecord>;
   readonly isDisabled: boolean;
-  /** Null while it is live, and until the controller has noticed that it is not. */
+  /**
+   * How long the instance has been offline. Null if it is live, or if the controller has not yet recorded it as
+   * offline.
+   */
   readonly offlineMs: number | null;
   readonly messageCount: number | undefined;
-  /** A sample of the state transitions that its current session has not completed. */
+  /** A sample of the state transitions that the instance's current session has not completed. */
   readonly transitions: readonly HelixRecord[];
 }
 
@@ -40,7 +43,7 @@ export interface Cluster {
   readonly leader: Seen<HelixRecord>;
   readonly pause: Seen<HelixRecord>;
   readonly maintenance: Seen<HelixRecord>;
-  /** Undefined if they could not be listed. */
+  /** The names of the live instances, or undefined if they could not be listed. */
   readonly liveNames: ReadonlySet<string> | undefined;
   readonly instances: readonly Instance[];
   readonly resources: readonly Resource[];
@@ -95,7 +98,7 @@ async function readResources(tree: Tree): Promise<Resource[]> {
   return tree.each(await tree.names('IDEALSTATES'), async (name) => {
     const ideal = await readRecord(tree, `IDEALSTATES/${name}`);
     const modelName = ideal?.simple.get('STATE_MODEL_DEF_REF') ?? '';
-    // Jobs of the task framework have no replicas to keep.
+    // Resources of the task framework are jobs, which have no replicas to check.
     if (ideal == null || modelName === 'Task') return null;
     const hasView = ideal.simple.get('EXTERNAL_VIEW_DISABLED') !== 'true';
     const view = hasView ? await readRecord(tree, `EXTERNALVIEW/${name}`) : undefined;

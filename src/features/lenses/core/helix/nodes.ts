@@ -1,4 +1,4 @@
-/** What each of Helix's znodes is. */
+/** Describes the purpose of each of Helix's znodes. */
 
 import type { NodeKind } from '../kit/lens.ts';
 

@@ -1,10 +1,10 @@
-/** Compares the ideal state of a resource with its external view. Pure. */
+/** Compares the ideal state of a Helix resource with its external view. */
 
 import { asNumber } from '../kit/fields.ts';
 import { MINUTE_MS } from '../kit/phrases.ts';
 import type { Cluster, Resource, StateModel } from './cluster.ts';
 
-/** While Helix moves the top state, a partition has none. That takes seconds. */
+/** A partition has no replica in the top state for a few seconds while Helix hands that state over. */
 const HANDOVER_GRACE_MS = MINUTE_MS;
 /** Instances and replicas are missing for a while in every rolling restart. */
 export const RESTART_GRACE_MS = 5 * MINUTE_MS;
@@ -13,19 +13,19 @@ export interface Partition {
   readonly name: string;
   readonly resource: string;
   readonly path: string;
-  /** `converging`: it differs from the ideal state, but Helix may still be working on it. */
+  /** `converging` means that the partition differs from its ideal state, but Helix may still be correcting it. */
   readonly health: 'healthy' | 'converging' | 'underReplicated' | 'noTopState';
   readonly topState: string;
   readonly expectedReplicas: number;
   readonly activeReplicas: number;
-  /** The states on live instances, by instance. */
+  /** The state of each replica on a live instance, keyed by instance. */
   readonly states: ReadonlyMap<string, string>;
 }
 
 interface Target {
   readonly topState: string;
   readonly replicas: number;
-  /** The instances that may hold it. Null if the rebalancer chooses them. */
+  /** The instances that may hold the partition. Null if the rebalancer chooses them. */
   readonly candidates: readonly string[] | null;
 }
 
@@ -38,7 +38,7 @@ export function getRebalanceMode({ ideal }: Resource): string {
   return ideal.simple.get('REBALANCE_MODE') ?? fallback;
 }
 
-/** Leaves out the partitions that are meant to be offline. */
+/** Lists the desired state of each partition, except partitions that are meant to be offline. */
 function listTargets(resource: Resource, { activeStates, maxReplicas }: StateModel): [string, Target][] {
   const { ideal } = resource;
   const mode = getRebalanceMode(resource);
@@ -54,7 +54,8 @@ function listTargets(resource: Resource, { activeStates, maxReplicas }: StateMod
   const configured = asNumber(ideal.simple.get('REPLICAS'));
   return [...ideal.lists].flatMap(([name, preferred]): [string, Target][] => {
     const candidates = mode === 'SEMI_AUTO' && !preferred.includes('ANY_LIVEINSTANCE') ? preferred : null;
-    // ANY_LIVEINSTANCE asks for as many replicas as there are instances, so only the last one can be missing.
+    // With ANY_LIVEINSTANCE, the replica count follows the number of live instances, so only one replica is required
+    // here.
     const replicas = Math.min(maxReplicas, configured ?? candidates?.length ?? 1, candidates?.length ?? Infinity);
     return replicas <= 0 ? [] : [[name, { topState: activeStates[0] ?? '', replicas, candidates }]];
   });

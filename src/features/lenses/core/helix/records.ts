@@ -14,7 +14,9 @@ export interface HelixRecord extends NodeFacts {
 const toMap = <T>(fields: unknown, convert: (value: unknown) => T): Map<string, T> =>
   new Map(Object.entries(asObject(fields)).map(([name, value]) => [name, convert(value)]));
 
-/** With BUCKET_SIZE, the partitions of a record are spread over its children. They are merged here. */
+/**
+ * Reads a ZNRecord. With BUCKET_SIZE, its partitions are spread over child znodes, which are merged into the result.
+ */
 export async function readRecord(tree: Tree, path: string): Promise<Seen<HelixRecord>> {
   const node = await tree.json(path, 'id');
   if (node == null) return node;

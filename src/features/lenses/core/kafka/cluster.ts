@@ -1,4 +1,4 @@
-/** Reads a Kafka cluster as `kafka.zk.ZkData` lays it out (up to Kafka 3.9). */
+/** Reads a Kafka cluster from the znode layout of `kafka.zk.ZkData`, which Kafka uses up to 3.9. */
 
 import { asList, asNumber, asObject, asText, asTexts, type Json } from '../kit/fields.ts';
 import { expand } from '../kit/patterns.ts';
@@ -18,10 +18,10 @@ export interface Broker {
 }
 
 export interface Override {
-  /** `topics/orders` */
+  /** The configured entity, such as `topics/orders`. */
   readonly entity: string;
   readonly path: string;
-  /** It is undefined if the znode could not be read. */
+  /** The overridden settings, or undefined if the znode could not be read. */
   readonly config: Json | undefined;
 }
 
@@ -112,7 +112,7 @@ async function readReassignmentPlan(tree: Tree): Promise<PartitionContext['plan'
 const listReplicas = ({ topic, index }: Omit<PartitionZnodes, 'state'>): string[] =>
   asTexts(asObject(topic.json['partitions'])[index]);
 
-/** The partitions that have lost the largest share of their brokers are read first. */
+/** Reads the partitions' states, starting with those that have lost the largest share of their brokers. */
 function readStates(tree: Tree, topics: readonly JsonZNode[], isGone: Cluster['isGone']): Promise<PartitionZnodes[]> {
   const partitions = topics.flatMap((topic) =>
     Object.keys(asObject(topic.json['partitions'])).map((index) => {
@@ -130,7 +130,10 @@ function readStates(tree: Tree, topics: readonly JsonZNode[], isGone: Cluster['i
   );
 }
 
-/** Adds the topics whose deletion began while the states were being read. Their partitions would appear offline. */
+/**
+ * Returns the deleted topics, including those whose deletion began while the states were being read. Their partitions
+ * would otherwise appear offline.
+ */
 async function findDeletedTopics(
   tree: Tree,
   states: readonly PartitionZnodes[],
@@ -144,7 +147,7 @@ async function findDeletedTopics(
   return new Set([...deletions, ...deleted].map(({ name }) => name));
 }
 
-/** `host` is null if the broker has no PLAINTEXT listener. */
+/** Prefers `endpoints`, because `host` is null if the broker has no PLAINTEXT listener. */
 function addressesOf({ endpoints, host, port }: Json): string[] {
   const addresses = asTexts(endpoints).map((endpoint) => endpoint.replace(/^[\w-]+:\/\//, ''));
   return addresses.length > 0 || typeof host !== 'string' ? addresses : [`${host}:${asText(port)}`];
@@ -159,7 +162,10 @@ async function readOverrides(tree: Tree): Promise<Override[]> {
   });
 }
 
-/** A topic's setting overrides its leader's, which overrides the cluster default. An unreadable one ends the search. */
+/**
+ * Creates a lookup for min.insync.replicas. It tries the topic's setting, then the leader's, then the cluster default.
+ * The result is undefined if a setting with higher priority is unreadable.
+ */
 function createMinIsrLookup(overrides: readonly Override[], isComplete: boolean): PartitionContext['findMinIsr'] {
   const configs = new Map(overrides.map(({ entity, config }) => [entity, config]));
   return (topic, leader) => {

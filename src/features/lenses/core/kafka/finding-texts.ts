@@ -1,4 +1,4 @@
-/** The texts of the Kafka lens's findings. test/products/kafka.test.ts reproduces them and runs their commands. */
+/** The findings of the Kafka lens. The product tests reproduce them with a real Kafka and run their commands. */
 
 const MARKED_FOR_DELETION = [
   'Topic {name} has been marked for deletion for {age} | Topics {names} are still marked for deletion',

@@ -1,4 +1,4 @@
-/** Finds the problems of a Kafka cluster, and tells them from the side effects of a rolling restart. */
+/** Finds the problems of a Kafka cluster, and distinguishes them from the side effects of a rolling restart. */
 
 import type { LensFinding } from '../../contract.ts';
 import { MINUTE_MS, say, some, span, type Facts } from '../kit/phrases.ts';
@@ -21,7 +21,7 @@ interface Analysis extends Cluster {
   readonly tree: Tree;
   /** The address for --bootstrap-server. */
   readonly server: string;
-  /** The unregistered brokers whose absence looks like a routine restart, and the others. */
+  /** The unregistered brokers that appear to be in a routine restart. All other unregistered brokers are in `down`. */
   readonly restarting: readonly Broker[];
   readonly down: readonly Broker[];
   readonly isDown: (broker: string) => boolean;
@@ -42,7 +42,7 @@ function mayBeRestarting({ holds }: Broker): boolean {
   return known.length > 0 && known.every(mayBeRestartEffect);
 }
 
-/** Causes come before their consequences. */
+/** Returns the findings, with causes listed before their consequences. */
 export function findProblems(cluster: Cluster, tree: Tree): LensFinding[] {
   const { brokers, isMigrated, mayBeOutdated } = cluster;
   const unregistered = brokers.filter(({ node }) => node === null);

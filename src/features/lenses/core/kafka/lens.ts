@@ -1,4 +1,4 @@
-/** Kafka with ZooKeeper: brokers, the controller, partitions and their replicas. */
+/** Defines the lens for Kafka in ZooKeeper mode: brokers, the controller, partitions and replicas. */
 
 import type { Cell, CopyState, LensAnswer, LensTable, Phrase } from '../../contract.ts';
 import { HIDDEN } from '../../../../core/values/secrets.ts';
@@ -13,7 +13,7 @@ import { NODES } from './nodes.ts';
 import type { Partition } from './partitions.ts';
 import { QUESTIONS, TABLES, WORDS } from './texts.ts';
 
-/** Secrets whose names do not say so. */
+/** These settings hold secrets, although their names contain no word such as "password". */
 const CREDENTIALS = /^SCRAM-|sasl\.jaas\.config$/i;
 
 export const kafka: Lens = {

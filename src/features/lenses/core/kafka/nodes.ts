@@ -1,4 +1,4 @@
-/** What each of Kafka's nodes is. */
+/** Describes the purpose of each of Kafka's znodes. */
 
 import type { NodeKind } from '../kit/lens.ts';
 

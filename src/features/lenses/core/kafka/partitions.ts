@@ -6,16 +6,22 @@ import { ELECTION_GRACE_MS, isRecent } from '../kit/restarts.ts';
 import type { JsonZNode } from '../kit/tree.ts';
 
 export interface Partition {
-  /** `orders-4` */
+  /** The topic and the partition's index, such as `orders-4`. */
   readonly name: string;
   readonly path: string;
   readonly topic: string;
   readonly index: string;
-  /** The first is the preferred leader. */
+  /** The IDs of the assigned brokers. The first is the preferred leader. */
   readonly replicas: readonly string[];
-  /** The replicas that must be in sync before its reassignment can finish. It is empty without a reassignment. */
+  /**
+   * The replicas that must be in sync before the partition's reassignment can finish. Empty if there is no
+   * reassignment.
+   */
   readonly targets: readonly string[];
-  /** `leader` and `isr` leave out unregistered brokers, because only a running controller removes them. */
+  /**
+   * `leader` and `isr` exclude unregistered brokers. The state znode may still list them, because only a running
+   * controller updates it.
+   */
   readonly leader: Seen<string>;
   readonly isr: readonly string[];
   /** The ISR as it is stored in the state znode. */
@@ -26,7 +32,7 @@ export interface Partition {
   readonly minIsr: number | undefined;
   /** The time since the state znode was last written. */
   readonly unchangedMs: number | null | undefined;
-  /** Whether the state znode still counts on an unregistered broker. No znode records when that broker left. */
+  /** Whether the state znode still lists an unregistered broker. No znode records when that broker left. */
   readonly isStateOutdated: boolean;
   readonly is: Readonly<Record<'offline' | 'belowMinIsr' | 'underReplicated' | 'moving' | 'notPreferred', boolean>>;
 }

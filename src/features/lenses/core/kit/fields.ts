@@ -1,4 +1,6 @@
-/** Reads values that people may have edited by hand: whatever stands there, nothing throws. */
+/**
+ * Parses znode values defensively. They may have been edited by hand, so no function here throws on unexpected input.
+ */
 
 import { HIDDEN, isSecret, withoutSecrets } from '../../../../core/values/secrets.ts';
 
@@ -12,7 +14,7 @@ const CHARACTERS_MAX = 1_000;
 const isObject = (value: unknown): value is Json =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Undefined for what is no JSON. */
+/** Returns undefined if the text is not valid JSON. */
 export function parseAny(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -21,40 +23,41 @@ export function parseAny(text: string): unknown {
   }
 }
 
-/** Null for what is no JSON object. */
+/** Returns null if the text is not a JSON object. */
 export function parseObject(text: string): Json | null {
   const value = parseAny(text);
   return isObject(value) ? value : null;
 }
 
-/** Each of these gives an empty one for a value of another type. */
 export const asObject = (value: unknown): Json => (isObject(value) ? value : {});
 export const asList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 export const asText = (value: unknown): string =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
 export const asTexts = (value: unknown): string[] => asList(value).map(asText);
 
-/** A whole number, also one written as text. */
+/** Converts an integer or a string of digits to a number. Returns undefined for any other value. */
 export const asNumber = (value: unknown): number | undefined =>
   /^-?\d{1,20}$/.test(asText(value).trim()) ? Number(value) : undefined;
 
-/** The items of `a, b,c`. */
+/** Splits a list such as `a, b,c` into trimmed, non-empty items. */
 export const commaList = (value: unknown): string[] =>
   asText(value)
     .split(',')
     .map((item) => item.trim())
     .filter((item) => item !== '');
 
-/** A value fit to be shown: masked where its name or a part of it says so, and not endless. */
+/**
+ * Prepares a value for display. It masks the whole value if `name` suggests a secret, and otherwise masks embedded
+ * secrets and truncates the text.
+ */
 export function shown(name: string, value: string): string {
   return isSecret(name) ? HIDDEN : shortened(withoutSecrets(value));
 }
 
-/** The beginning of a long text. */
 export const shortened = (text: string): string =>
   text.length > CHARACTERS_MAX ? `${text.slice(0, CHARACTERS_MAX)}…` : text;
 
-/** The fields of an object as they are shown, nested ones by their path. */
+/** Flattens an object into masked name and value pairs. A nested field is named by its dotted path. */
 export function fieldsOf(json: Json | undefined, above: readonly string[] = []): Fields {
   return Object.entries(json ?? {})
     .slice(0, FIELDS_MAX)

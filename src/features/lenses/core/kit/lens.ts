@@ -1,4 +1,7 @@
-/** What a lens is: how to recognise a product, what each of its nodes means, and what is odd in it. See docs/writing-a-lens.md. */
+/**
+ * Defines the interface of a lens, which recognises a product, describes its znodes and reports its problems. See
+ * docs/writing-a-lens.md.
+ */
 
 import type { LensAnswer, LensFinding, LensTable, Phrase } from '../../contract.ts';
 import type { Fields } from './fields.ts';
@@ -6,39 +9,50 @@ import type { Words } from './phrases.ts';
 import type { Tree, ZNode } from './tree.ts';
 
 export interface Recognition {
-  /** Whether a value confirms what the names suggest. */
+  /** Whether a znode's value confirms the product, in addition to the znode names. */
   readonly certain: boolean;
   readonly brief: Phrase;
   readonly ordinary?: boolean;
 }
 
 export interface Reading {
-  /** Null where too little is known. */
+  /** A one-line summary of the product's state, or null if too little is known. */
   readonly headline: Phrase | null;
   readonly findings: readonly LensFinding[];
   readonly answers: readonly LensAnswer[];
   readonly tables: readonly LensTable[];
 }
 
-/** Nodes by their path below the root (patterns.ts), what they are, and how to read a value that does not explain itself. */
+/**
+ * Describes the znodes that match a path pattern, relative to the product's root. The optional third element marks the
+ * value as secret, or decodes it into fields.
+ */
 export type NodeKind = readonly [pattern: string, words: Words, value?: 'secret' | ((node: ZNode) => Fields)];
 
 export interface Lens {
   readonly id: string;
   readonly name: string;
-  /** Patterns of the paths where it is looked for unasked; `/` is always among them. */
+  /** The path patterns at which the product is looked for automatically. `/` is always checked too. */
   readonly usual: readonly string[];
-  /** Names that are rare elsewhere: whoever opens a path with one has the product looked for above it. */
+  /**
+   * Znode names that are rare outside this product. Opening a path that contains one starts a search for the product
+   * among its ancestors.
+   */
   readonly telltales: readonly string[];
-  /** Whether what is found in several places below one node is one product. */
+  /** Whether matches in several subtrees of one znode are merged into a single product. */
   readonly gathers?: boolean;
-  /** The first that fits a path counts. */
+  /** The znode descriptions. The first pattern that matches a path is used. */
   readonly nodes: readonly NodeKind[];
-  /** Reads nothing unless the names of the root's children fit, or it is `expected` here. @returns null: it is something else */
+  /**
+   * Checks whether the tree's root belongs to this product. It must send no requests unless `names`, the root's
+   * children, match or `expected` is true.
+   *
+   * @returns Null if the product is not here.
+   */
   recognise(tree: Tree, names: readonly string[], expected: boolean): Promise<Recognition | null>;
   read(tree: Tree): Promise<Reading>;
 }
 
-/** How many of the wanted names are there. */
+/** Counts how many of `expectedNames` occur in `names`. */
 export const countOf = (names: readonly string[], wanted: readonly string[]): number =>
   wanted.filter((name) => names.includes(name)).length;

@@ -1,6 +1,6 @@
 /**
- * Patterns of paths. A part is a name, a pattern of the shell (`log-*`, `{a,b}`), or `{topic}`, which takes any name and
- * remembers it. One part may be `**`, any number of names.
+ * Matches znode paths against patterns. Each segment of a pattern is a literal name, a shell glob (`log-*`, `{a,b}`),
+ * or a capture such as `{topic}`, which matches any name. One segment may be `**`, which matches any number of names.
  */
 
 import { glob } from '../../../../core/filter/text-pattern.ts';
@@ -16,11 +16,11 @@ export interface Match {
 
 const compiled = new Map<string, ReturnType<typeof glob>>();
 
-/** The parts of a pattern, or the names of a path. */
+/** Splits a path or a path pattern into its non-empty segments. */
 export const partsOf = (path: string): string[] => path.split('/').filter((part) => part !== '');
-/** `topic` of `{topic}`. */
+/** Returns `topic` for the segment `{topic}`, or undefined if the segment is not a capture. */
 export const captureOf = (part: string): string | undefined => /^\{(\w+)\}$/.exec(part)?.[1];
-/** Whether it stands for itself alone. */
+/** Returns whether a segment contains no glob or capture syntax. */
 export const isLiteral = (part: string): boolean => !/[*?[{]/.test(part);
 
 function take(part: string, name: string, captures: Captures): Captures | null {
@@ -31,7 +31,7 @@ function take(part: string, name: string, captures: Captures): Captures | null {
   return compiled.get(part)?.find(name) ? captures : null;
 }
 
-/** Null where the names do not fit. */
+/** Matches a path's segments against a pattern. Returns the captures, or null if they do not match. */
 export function matchPath(pattern: string, names: readonly string[]): Captures | null {
   const parts = partsOf(pattern);
   const gap = parts.indexOf('**');
@@ -40,13 +40,17 @@ export function matchPath(pattern: string, names: readonly string[]): Captures |
   return parts.reduce<Captures | null>((captures, part, at) => captures && take(part, names[at] ?? '', captures), {});
 }
 
-/** The nodes that fit a pattern without `**`. @param most on each level */
+/**
+ * Finds the znodes that match a pattern, which must not contain `**`.
+ *
+ * @param maxPerLevel The maximum number of matches that are kept at each depth.
+ */
 export async function expand(tree: Tree, pattern: string, most = Infinity): Promise<Match[]> {
   let level: Match[] = [{ path: tree.root, captures: {} }];
   for (const part of partsOf(pattern)) {
     const below = await tree.each(level, async (parent) => {
       const listed = await tree.names(parent.path);
-      // A parent may be closed, or too wide, and its child open.
+      // A child can be readable even if its parent is unreadable or has too many children to list.
       const names = listed ?? (isLiteral(part) && (await tree.stat(joinPath(parent.path, part))) ? [part] : []);
       return names.flatMap((name) => {
         const captures = take(part, name, parent.captures);

@@ -1,4 +1,7 @@
-/** Reads nodes for lenses within a bound, and remembers what it could not. Must hold: `null` is "not there", `undefined` "not known". */
+/**
+ * Reads znodes for lenses within a request budget, and records what could not be read. In every result, null means that
+ * the znode does not exist and undefined means that it is unknown.
+ */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
 import { decodeUtf8 } from '../../../../core/base/text.ts';
@@ -9,42 +12,51 @@ import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import { plainText } from '../../../../core/values/charsets/unicode.ts';
 import { openValue } from '../../../../core/values/open-value.ts';
 
-/** Null: not there. Undefined: not known, since it may not be read, lies beyond the bound, or is left out of the source. */
+/**
+ * A result that is null if the znode does not exist. It is undefined if the znode is unreadable, beyond the request
+ * budget, or omitted from the source.
+ */
 export type Seen<T> = T | null | undefined;
 
-/** Where a session is; null is what no server tells. */
+/** The client connection of a session. A field is null if no server reports it. */
 export interface Owner {
   readonly address: string | null;
   readonly connected: boolean | null;
   readonly expiresAtMs: number | null;
 }
 
-/** What lenses need of a source. Nothing here writes. */
+/** The read-only access that lenses need to an ensemble or a file. */
 export interface LensSource {
   stat(path: string): Promise<Stat | null>;
   names(path: string): Promise<readonly string[]>;
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
   owners(sessions: readonly bigint[]): Promise<ReadonlyMap<bigint, Owner>>;
-  /** False for an export without them: then nobody is taken for dead. */
+  /** False for an export without ephemeral znodes. A missing znode then does not mean that its owner is down. */
   readonly hasEphemerals: boolean;
-  /** True for a tree made of logs alone, in which any node may be missing: nothing is judged then. */
+  /**
+   * True for a tree that was rebuilt from transaction logs alone. Any znode may be missing from it, so lenses report no
+   * findings.
+   */
   readonly isPartial?: boolean;
-  /** Waits for this many milliseconds. Only a live ensemble has it, because a file does not change. */
+  /** Waits for this many milliseconds. Only a live ensemble provides it, because a file does not change. */
   readonly sleep?: (ms: number) => Promise<void>;
-  /** When the nodes were so: wall clock, ms. */
+  /** The time of the state that the source shows, in Unix ms. */
   readonly atMs: number;
   readonly signal: CancelSignal;
 }
 
 export interface Bound {
   readonly requests: number;
-  /** Of values and names. */
+  /** The maximum total size of the values and child names that are read. */
   readonly bytes: number;
-  /** A node with more children is counted and not listed. */
+  /** A znode with more children than this is counted but not listed. */
   readonly children: number;
 }
 
-/** For recognising unasked, for a search, for the first reading, and for one that is asked to read all. */
+/**
+ * The budgets for automatic detection (`glance`), a search, a product's first report, and a report for which the user
+ * asked to read everything (`all`).
+ */
 export const BOUNDS = {
   glance: { requests: 200, bytes: 8e6, children: 20_000 },
   search: { requests: 2_000, bytes: 32e6, children: 20_000 },
@@ -56,7 +68,7 @@ export const BOUNDS = {
 const HANDOVER_POLL_MS = 500;
 const HANDOVER_POLLS = 4;
 
-/** `b2` before `b10`. */
+/** Compares names with numbers in numeric order, so that `b2` sorts before `b10`. */
 export const byName = (
   (collator) =>
   (a: string, b: string): number =>
@@ -71,12 +83,12 @@ export class Reader {
   readonly #lists = new Map<string, Promise<Seen<readonly string[]>>>();
   readonly #handovers = new Map<string, Promise<void>>();
   readonly denied = new Set<string>();
-  /** Nodes whose value is not what their product writes. */
+  /** The paths of znodes whose value is not in their product's format. */
   readonly malformed = new Set<string>();
   #bytes = 0;
   requests = 0;
   unread = 0;
-  /** Whether an ephemeral node was asked for that the source leaves out. */
+  /** Whether a lens needed ephemeral znodes that the source does not contain. */
   missedEphemerals = false;
 
   constructor(source: LensSource, bound: Bound, onRequest?: () => void) {
@@ -89,7 +101,7 @@ export class Reader {
     return this.requests >= this.#bound.requests || this.#bytes >= this.#bound.bytes;
   }
 
-  /** Whether all that was asked for so far is known. */
+  /** Whether every read so far has returned a definite, well-formed result. */
   get isWhole(): boolean {
     return (
       this.unread + this.denied.size + this.malformed.size === 0 &&
@@ -102,7 +114,7 @@ export class Reader {
     return once(this.#stats, path, () => this.#ask(path, () => this.source.stat(path)));
   }
 
-  /** In order. */
+  /** Returns a znode's child names in natural order. */
   names(path: string): Promise<Seen<readonly string[]>> {
     return once(this.#lists, path, async () => {
       const stat = await this.stat(path);
@@ -118,7 +130,7 @@ export class Reader {
     });
   }
 
-  /** Its text is that of the unpacked value: Solr compresses a large state.json. */
+  /** Reads a znode. `text` is the decompressed value, because Solr compresses a large state.json. */
   async read(path: string): Promise<Seen<{ readonly stat: Stat; readonly data: Uint8Array; readonly text: string }>> {
     const node = await this.#ask(path, () => this.source.read(path));
     if (node == null) return node;
@@ -141,7 +153,7 @@ export class Reader {
 
   async #ask<T>(path: string, request: () => Promise<T>): Promise<Seen<T>> {
     throwIfCancelled(this.source.signal);
-    // Paths are also made of what values say.
+    // Some paths are built from znode values, so they may be invalid.
     if (pathFault(path) !== null) return null;
     if (this.isSpent) {
       this.unread++;

@@ -1,4 +1,4 @@
-/** Makes the parts of a report from a lens's texts and what it has read. */
+/** Builds the findings, tables and answers of a lens report. */
 
 import type { Cell, LensAnswer, LensColumn, LensFinding, LensTable, Phrase } from '../../contract.ts';
 import { allowsDestructiveAdvice, weakestConfidence, type Confidence } from '../../../../core/model/confidence.ts';
@@ -7,7 +7,10 @@ import { commandOf, say, some, type Facts, type Words } from './phrases.ts';
 
 export const PATHS_MAX = 100;
 
-/** Mark a step as destructive if it deletes data or can lose writes. It is then shown only for a confirmed finding. */
+/**
+ * A step that fixes a problem. Mark it as destructive if it deletes data or can lose writes. It is then shown only for
+ * a confirmed finding.
+ */
 export type StepTexts = readonly [en: string, zh: string, command?: string | undefined, risk?: 'destructive'];
 
 export interface FindingTexts {
@@ -15,12 +18,12 @@ export interface FindingTexts {
   /** The default is `inferred`. Declare `confirmed` only for a finding that was reproduced with the real product. */
   readonly confidence?: Confidence;
   readonly title: Words;
-  /** What follows from it. */
+  /** Explains the consequences of the problem. */
   readonly text: Words;
   readonly steps?: readonly StepTexts[];
 }
 
-/** What a finding is about. */
+/** A znode, server or other item that a finding is about. */
 export interface Subject {
   readonly name: string;
   readonly path: string;
@@ -29,7 +32,10 @@ export interface Subject {
   readonly confidence?: Confidence | undefined;
 }
 
-/** Lowers a finding's confidence to `limit`, and removes the steps that the result does not justify. */
+/**
+ * Lowers a finding's confidence to at most `limit`, and removes the destructive steps that the new confidence does not
+ * justify.
+ */
 export function limitConfidence(finding: LensFinding, limit: Confidence): LensFinding {
   const confidence = weakestConfidence([finding.confidence, limit]);
   const steps = finding.steps.filter((step) => !step.destructive || allowsDestructiveAdvice(confidence));
@@ -37,8 +43,9 @@ export function limitConfidence(finding: LensFinding, limit: Confidence): LensFi
 }
 
 /**
- * @returns what makes one finding of all subjects that have the same trouble, and none of none. Its texts may use `n`,
- *   `names`, and of the first subject `name`, `path` and what `factsOf` gives
+ * Creates a function that returns one finding for all subjects with the same problem, or no finding if there are no
+ * subjects. The templates can use `n`, `names`, the first subject's `name` and `path`, and the parameters from
+ * `getParams`.
  */
 export function findingsBy<Code extends string>(texts: Readonly<Record<Code, FindingTexts>>) {
   return <S extends Subject>(code: Code, subjects: readonly S[], factsOf?: (first: S) => Facts): LensFinding[] => {
@@ -74,7 +81,7 @@ export interface TableTexts<Column extends string = string, Subset extends strin
   readonly key: string;
   readonly title: Words;
   readonly columns: Readonly<Record<Column, readonly [en: string, zh: string, kind: LensColumn['kind']]>>;
-  /** Rows that are odd in one way, the worst first. */
+  /** The labels of the row filters, one for each kind of problem, most severe first. */
   readonly subsets?: Readonly<Record<Subset, Words>>;
 }
 
@@ -86,7 +93,7 @@ export interface Row<Column extends string, Subset extends string> {
   readonly fields?: Fields;
 }
 
-/** A table with a row for each item, the worst first. */
+/** Builds a table with one row per item. Rows in the most severe subset come first. */
 export function tableOf<Item, Column extends string, Subset extends string = never>(
   texts: TableTexts<Column, Subset>,
   items: readonly Item[],
@@ -121,7 +128,7 @@ export function tableOf<Item, Column extends string, Subset extends string = nev
   };
 }
 
-/** A cell that stands out. */
+/** Creates a cell that is coloured as an error (`wrong`), a warning (`risky`) or a leader (`leads`). */
 export const toned = (tone: 'wrong' | 'risky' | 'leads', words: Words | string, facts?: Facts): Cell => ({
   tone,
   text: typeof words === 'string' ? words : say(words, facts),
@@ -129,20 +136,23 @@ export const toned = (tone: 'wrong' | 'risky' | 'leads', words: Words | string, 
 
 export const NONE = say(['none', '无']);
 
-/** @param answer undefined: not known */
+/** @param answer The answer, or undefined if it is unknown. */
 export const answerTo = (question: Words, answer: Phrase | undefined, path: string | null = null): LensAnswer => ({
   question: say(question),
   answer: answer ?? say(['not known', '未知']),
   path,
 });
 
-/** Their names; "none" only where all were seen. */
+/**
+ * Formats the subjects' names. If there are no subjects, returns "none" when `isComplete` is true and undefined
+ * otherwise.
+ */
 export function namesOr(subjects: readonly { readonly name: string }[], allSeen: boolean): Phrase | undefined {
   if (subjects.length > 0) return some(subjects.map(({ name }) => name));
   return allSeen ? NONE : undefined;
 }
 
-/** Items by a key, in the order in which they come. */
+/** Groups items by key and preserves their order. An item with several keys appears in each of those groups. */
 export function grouped<Item>(
   items: readonly Item[],
   keysOf: (item: Item) => string | readonly string[],

@@ -2,11 +2,11 @@
 
 import { MINUTE_MS } from './phrases.ts';
 
-/** The time that a server gets to restart and for its replicas to catch up. */
+/** The time allowed for a server to restart and for its replicas to catch up. */
 export const RESTART_GRACE_MS = 5 * MINUTE_MS;
-/** The time that an election gets. It normally takes a few seconds. */
+/** The time allowed for an election, which normally takes a few seconds. */
 export const ELECTION_GRACE_MS = MINUTE_MS;
 
-/** An unknown age is never recent, so a file without timestamps cannot hide an outage. */
+/** Returns false for an unknown age, so that a file without timestamps cannot hide an outage. */
 export const isRecent = (ageMs: number | null | undefined, graceMs: number): boolean =>
   ageMs != null && ageMs < graceMs;

@@ -1,4 +1,7 @@
-/** The subtree of one product as its lens reads it. Paths are relative to its root, unless they begin with a slash. */
+/**
+ * Gives a lens read access to one product's subtree. Paths are relative to the product's root unless they start with a
+ * slash.
+ */
 
 import type { Stat } from '../../../../core/model/stat.ts';
 import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
@@ -12,9 +15,12 @@ export interface NodeFacts {
   readonly path: string;
   readonly name: string;
   readonly stat: Stat;
-  /** Null for a persistent node. */
+  /** The session that owns the znode, or null for a persistent znode. */
   readonly session: bigint | null;
-  /** Since it was created, and since its value changed; null in a file without times. */
+  /**
+   * The time since the znode was created. `unchangedMs` is the time since its value last changed. Both are null for a
+   * file without timestamps.
+   */
   readonly ageMs: number | null;
   readonly unchangedMs: number | null;
 }
@@ -37,7 +43,7 @@ export class Tree {
     this.root = root;
   }
 
-  /** This tree for reading ephemeral nodes; undefined where the source leaves them out. */
+  /** Returns this tree for reading ephemeral znodes, or undefined if the source does not contain them. */
   get live(): Tree | undefined {
     if (this.reader.source.hasEphemerals) return this;
     this.reader.missedEphemerals = true;
@@ -53,13 +59,16 @@ export class Tree {
     return new Tree(this.reader, this.path(path));
   }
 
-  /** A node that is not there has no children. */
+  /**
+   * Lists a znode's children. Returns an empty list if the znode does not exist, and undefined if its children are
+   * unknown.
+   */
   async names(path: string): Promise<readonly string[] | undefined> {
     const names = await this.reader.names(this.path(path));
     return names === null ? [] : names;
   }
 
-  /** The number of children, without listing them. */
+  /** Counts a znode's children without listing them. */
   async count(path: string): Promise<number | undefined> {
     const stat = await this.reader.stat(this.path(path));
     return stat === null ? 0 : stat?.numChildren;
@@ -75,7 +84,10 @@ export class Tree {
     return node && { ...this.#facts(path, node.stat), data: node.data, text: node.text };
   }
 
-  /** Reads a leader's znode, again if it is missing, so that the instant of a handover is not reported as an outage. */
+  /**
+   * Reads a leader's znode. If it is missing, waits and reads it again, so that a brief handover is not reported as an
+   * outage.
+   */
   async readLeader<T>(path: string, read: (path: string) => Promise<Seen<T>>): Promise<Seen<T>> {
     const leader = await read(path);
     if (leader !== null) return leader;
@@ -83,7 +95,10 @@ export class Tree {
     return read(path);
   }
 
-  /** An empty value has no fields. One that is no JSON object, or lacks the field it `needs`, is unknown and becomes a finding. */
+  /**
+   * Reads a znode as a JSON object, treating an empty value as `{}`. If the value is not an object or lacks
+   * `requiredField`, it is recorded as malformed and the result is undefined.
+   */
   async json(path: string, needs?: string): Promise<Seen<JsonZNode>> {
     const node = await this.read(path);
     if (node == null) return node;
@@ -93,7 +108,7 @@ export class Tree {
     return undefined;
   }
 
-  /** Does something for each item, a few at a time, and leaves out what gives nothing. Not to be nested. */
+  /** Maps items with limited concurrency, and drops null and undefined results. Do not nest calls to this method. */
   async each<Item, Result>(
     items: readonly Item[] | undefined,
     task: (item: Item) => Promise<Result>,

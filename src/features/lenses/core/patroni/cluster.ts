@@ -29,17 +29,17 @@ export interface Cluster {
   readonly config: Seen<JsonZNode>;
   readonly failover: Seen<JsonZNode>;
   readonly status: LeaderStatus;
-  /** Null unless synchronous mode is in effect. */
+  /** The synchronous replication state, or null unless synchronous mode is in effect. */
   readonly sync: SyncState | null;
   readonly isPaused: boolean;
-  /** Within one ttl, every live member has reacted to a change and reported the result. */
+  /** Patroni's `ttl`. Within this time, every live member reacts to a change and reports the result. */
   readonly ttlMs: number;
   readonly maxLagBytes: number;
   /** With check_timeline, the oldest timeline from which a replica may be promoted. Otherwise 0. */
   readonly minTimeline: number;
   readonly members: readonly Member[];
   readonly hasAllMembers: boolean;
-  /** Timeline, position, reason, time and new leader of each promotion. */
+  /** The timeline, position, reason, time and new leader of each promotion. */
   readonly history: readonly (readonly unknown[])[] | undefined;
 }
 

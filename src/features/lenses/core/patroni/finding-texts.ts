@@ -1,8 +1,8 @@
-/** The findings of the Patroni lens. test/products/patroni.test.ts reproduces those that are confirmed. */
+/** The findings of the Patroni lens. The product tests reproduce each confirmed finding with a real Patroni. */
 
 import type { FindingTexts, StepTexts } from '../kit/report.ts';
 
-/** `{cluster}` in a command stands for the arguments that select the cluster. */
+/** In a command, `{cluster}` is replaced with the arguments that select the cluster. */
 const RESUME: StepTexts = [
   'When the maintenance is finished, resume automatic failover.',
   '维护结束后，恢复自动故障切换。',
@@ -231,7 +231,7 @@ const FINDINGS = {
 
 export type FindingCode = keyof typeof FINDINGS;
 
-/** @param clusterArguments the template of the arguments that select the cluster in patronictl */
+/** @param clusterArguments The template for the patronictl arguments that select the cluster. */
 export function createFindingTexts(clusterArguments: string): Record<FindingCode, FindingTexts> {
   const fill = ([en, zh, command, risk]: StepTexts): StepTexts => {
     const filled = command?.replace('{cluster}', clusterArguments);

@@ -1,4 +1,6 @@
-/** Finds the problems of a Patroni cluster. A state that a restart or a switchover explains is only a note. */
+/**
+ * Finds the problems of a Patroni cluster. A state that a restart or a switchover explains is reported only as info.
+ */
 
 import type { LensFinding } from '../../contract.ts';
 import { asText } from '../kit/fields.ts';
@@ -65,7 +67,8 @@ function classifyMissingLeader(cluster: Cluster): FindingCode {
   if (isRequested && hasRunningMember) return 'electing';
   if (isPaused) return 'pausedWithoutLeader';
   if (isEveryReplicaBlocked(cluster)) return 'nobodyFit';
-  // A leader that shuts down writes its position last. One that crashed has been silent for a ttl when its lock expires.
+  // A leader that shuts down cleanly writes its position as its last action. A crashed leader has written nothing for
+  // one ttl by the time its lock expires.
   return hasRunningMember && !hasLasted(status.unchangedMs, ttlMs) ? 'electing' : 'noLeader';
 }
 
@@ -115,7 +118,7 @@ function findMemberProblems(cluster: Cluster): LensFinding[] {
   const replicas = listReplicas(cluster).filter(({ phase, isPrimary }) => phase === 'running' && !isPrimary);
   const settled = replicas.filter((member) => !isCatchingUp(cluster, member));
   const lagging = settled.filter(({ isLagging }) => isLagging === true);
-  // Just after a promotion, a report from before it can still say that the previous leader is a primary.
+  // Just after a promotion, the previous leader's znode can still say that it is a primary.
   const isCurrent = ({ unchangedMs }: Member): boolean => hasLasted(leader?.ageMs, Math.min(ttlMs, unchangedMs ?? 0));
   const subjects: readonly (readonly [FindingCode, readonly Member[]])[] = [
     ['secondPrimary', listReplicas(cluster).filter((member) => member.isPrimary && isCurrent(member))],

@@ -1,4 +1,4 @@
-/** Patroni's PostgreSQL clusters: the leader, replication lag, and why no replica is promoted. */
+/** Defines the lens for Patroni's PostgreSQL clusters: the leader, replication lag, and why no replica is promoted. */
 
 import type { LensAnswer, LensTable } from '../../contract.ts';
 import { asNumber, asText, fieldsOf } from '../kit/fields.ts';
@@ -12,7 +12,7 @@ import type { Member } from './member.ts';
 import { findObstacle } from './promotion.ts';
 import { NODES, QUESTIONS, TABLES, WORDS } from './texts.ts';
 
-/** Old releases have a password in conn_url. */
+/** Returns the host and port of `conn_url`. The user info is removed, because old releases include a password. */
 const addressOf = (member: Member | undefined): string =>
   asText(member?.json['conn_url'])
     .replace(/^\w+:\/\/(.*@)?/s, '')

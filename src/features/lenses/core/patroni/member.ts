@@ -9,27 +9,30 @@ const REPORTS_REPLICATION_STATE = /^(3\.0\.[4-9]|3\.[1-9]|[4-9]\.|\d\d)/;
 const COPYING_STATES = /^(creating replica|initializing new cluster|running custom bootstrap script|starting after)/;
 const FAILED_STATES = /(failed|crashed)$/;
 
-/** What the leader wrote last. */
+/** The status that the leader last wrote. */
 export interface LeaderStatus {
-  /** Its WAL position, in bytes. */
+  /** The leader's WAL position, in bytes. */
   readonly position: number | undefined;
-  /** The positions of its replication slots at the same moment. Patroni 4 includes a slot for each member. */
+  /** The positions of the leader's replication slots at the same time. Patroni 4 includes a slot for each member. */
   readonly slots: Json;
   readonly unchangedMs: number | null;
 }
 
 export interface Member extends JsonZNode {
   readonly state: string;
-  /** `changing` is a state that a restart or a new replica passes through. */
+  /** `changing` covers the temporary states of a restarting member or a new replica. */
   readonly phase: 'running' | 'changing' | 'down';
   readonly isPrimary: boolean;
-  /** Whether it receives WAL, by streaming or from an archive. Old releases do not report it. */
+  /**
+   * Whether the member receives WAL, by streaming or from an archive. Undefined for old releases, which do not report
+   * it.
+   */
   readonly isReplicating: boolean | undefined;
   readonly isNoFailover: boolean;
   readonly timeline: number | undefined;
-  /** Its WAL position, in bytes. */
+  /** The member's WAL position, in bytes. */
   readonly position: number | undefined;
-  /** Bytes behind the position that the leader wrote last. */
+  /** The number of bytes by which the member trails the leader's last reported position. */
   readonly lag: number | undefined;
   /** Whether the lag exceeds maximum_lag_on_failover. Undefined if the member's report may merely be outdated. */
   readonly isLagging: boolean | undefined;
@@ -41,7 +44,7 @@ interface MemberContext {
   readonly maxLagBytes: number;
 }
 
-/** A source without times cannot show that a state is recent, so the state counts as having lasted. */
+/** Returns true for an unknown elapsed time, because a source without timestamps cannot show that a state is recent. */
 export const hasLasted = (elapsedMs: number | null | undefined, minMs: number): boolean =>
   elapsedMs == null || elapsedMs >= minMs;
 
@@ -61,8 +64,8 @@ export function toMember(node: JsonZNode, context: MemberContext): Member {
     status.position === undefined || position === undefined
       ? undefined
       : Math.max(0, status.position - Math.max(position, slot ?? 0));
-  // The leader and the member write at different moments. Under load, the difference between their positions is
-  // therefore lag only if something shows that the member's position was still current when the leader wrote.
+  // The leader and the member report at different times. Under load, the difference between their positions is real lag
+  // only if the member's position was still current when the leader reported.
   const isLagMeasured =
     slot !== undefined ||
     (unchangedMs !== null && unchangedMs <= (status.unchangedMs ?? 0)) ||
@@ -90,7 +93,7 @@ function classifyState(state: string, unchangedMs: number | null, ttlMs: number)
   return COPYING_STATES.test(state) || !hasLasted(unchangedMs, 2 * ttlMs) ? 'changing' : 'down';
 }
 
-/** Follows `slot_name_from_member_name`. */
+/** Converts a member's name to its slot name, like Patroni's `slot_name_from_member_name`. */
 function toSlotName(member: string): string {
   const escape = (character: string): string => `u${String(character.codePointAt(0)).padStart(4, '0')}`;
   return member.toLowerCase().replace(/[-.]/g, '_').replace(/\W/gu, escape).slice(0, 63);

@@ -8,11 +8,11 @@ import { OBSTACLES } from './texts.ts';
 
 export interface Obstacle {
   readonly reason: Phrase;
-  /** Whether a restart or a switchover explains it, so that it should disappear without intervention. */
+  /** Whether a restart or a switchover explains the obstacle, so that it should disappear without intervention. */
   readonly isTransient: boolean;
 }
 
-/** Why Patroni would not promote this replica, or null if the znodes show no reason. */
+/** Returns why Patroni would not promote this replica, or null if the znodes show no reason. */
 export function findObstacle(cluster: Cluster, member: Member): Obstacle | null {
   const { leader, sync, ttlMs, minTimeline, maxLagBytes } = cluster;
   const { name, state, phase, lag = 0, timeline = Infinity } = member;

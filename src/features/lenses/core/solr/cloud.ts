@@ -9,14 +9,14 @@ import { readCollection, toCollection, type Collection, type Replica, type Shard
 const MAX_LISTED_MESSAGES = 1_000;
 
 export interface Queue extends NodeFacts {
-  /** The age of its oldest message. It is undefined if the queue is empty or was not listed. */
+  /** The age of the oldest message. Undefined if the queue is empty or was not listed. */
   readonly oldestMs: number | null | undefined;
 }
 
 export interface Cloud {
   readonly live: ReadonlyMap<string, Seen<NodeFacts>> | undefined;
   readonly overseer: Seen<JsonZNode>;
-  /** The nodes that take part in the overseer election. */
+  /** The Solr nodes that take part in the overseer election. */
   readonly candidates: readonly string[];
   /** The queues of state updates (`queue`) and of Collections API requests. */
   readonly queues: readonly Queue[];
@@ -28,12 +28,13 @@ export interface Cloud {
   readonly scheme: string;
 }
 
-/** An election id has the form `SESSION-NODE-n_SEQUENCE`. */
+/** Extracts the Solr node's name from an election ID, which has the form `SESSION-NODE-n_SEQUENCE`. */
 export const parseElectionNode = (id: unknown): string => asText(id).replace(/^-?\d+-|-n_\d+$/g, '');
 
 /**
- * A node that shuts down leaves live_nodes, queues a message that marks its replicas as down, and then leaves the
- * elections. Reading in the order live nodes, election, queue, collections always sees one of these steps.
+ * A Solr node that shuts down first leaves live_nodes, then queues a message that marks its replicas as down, and then
+ * leaves the elections. To always see one of these steps, this function reads the live nodes, the election, the queue
+ * and the collections in that order.
  */
 export async function readCloud(tree: Tree): Promise<Cloud> {
   const [nodes, configs, aliases, properties, shared] = await Promise.all([
@@ -77,7 +78,10 @@ export async function readCloud(tree: Tree): Promise<Cloud> {
   };
 }
 
-/** Only a replica that has the highest term and is not recovering wins an election without a timeout (ShardTerms). */
+/**
+ * Finds the replicas that have an old term or are recovering. They cannot win an election without a timeout
+ * (ShardTerms).
+ */
 async function findOutdatedReplicas(tree: Tree, { collection, shard, replicas }: Shard): Promise<Replica[]> {
   const terms = (await tree.json(`collections/${collection}/terms/${shard}`))?.json ?? {};
   const highest = replicas.reduce((max, { id }) => Math.max(max, asNumber(terms[id]) ?? 0), 0);

@@ -12,18 +12,18 @@ const STATES = new Map([
 ]);
 
 export interface Replica {
-  /** The name of its core. */
+  /** The name of the replica's core. */
   readonly name: string;
   readonly id: string;
   readonly path: string;
   readonly collection: string;
   readonly shard: string;
   readonly node: string;
-  /** NRT, TLOG or PULL. */
+  /** The replica type: NRT, TLOG or PULL. */
   readonly type: string;
   /** The published state. It is meaningless while the node is not live (Replica.State). */
   readonly state: string | undefined;
-  /** The state has been the same for at least this long. */
+  /** A lower bound on the time since the state last changed. */
   readonly unchangedMs: number | null | undefined;
   readonly isGone: boolean;
   readonly leads: boolean;
@@ -31,7 +31,7 @@ export interface Replica {
 }
 
 export interface Shard {
-  /** `products/shard1` */
+  /** The collection and the shard, such as `products/shard1`. */
   readonly name: string;
   readonly path: string;
   readonly collection: string;
@@ -56,13 +56,15 @@ export interface CollectionZnodes {
   readonly path: string;
   readonly config: string;
   readonly znode: Seen<JsonZNode>;
-  /** By replica id. It is null if the collection has no per-replica states, and undefined if they are unreadable. */
+  /**
+   * The per-replica states, keyed by replica ID. Null if the collection has none, and undefined if they are unreadable.
+   */
   readonly perReplica: Seen<ReadonlyMap<string, PublishedState>>;
 }
 
 export const isDown = ({ isGone, state }: Replica): boolean => isGone || (state ?? 'active') !== 'active';
 
-/** @param shared clusterstate.json, which held all collections before Solr 5 */
+/** @param shared The clusterstate.json znode, which held all collections before Solr 5. */
 export async function readCollection(tree: Tree, name: string, shared: Seen<JsonZNode>): Promise<CollectionZnodes> {
   const znode = (await tree.json('state.json', name)) ?? shared;
   const json = asObject(znode?.json[name]);
@@ -83,7 +85,8 @@ async function readPerReplicaStates(tree: Tree): Promise<CollectionZnodes['perRe
   const states = new Map<string, PublishedState>();
   for (const [id = '', parts] of new Map(entries.map((entry) => [entry[0], entry]))) {
     const [, , letter = '', leader] = parts;
-    // Only the age of a state other than active is needed. A child that was replaced meanwhile has just changed.
+    // The age is needed only for replicas that are not active. If the child no longer exists, its state has just
+    // changed.
     const child = letter === 'A' ? undefined : await tree.stat(parts.join(':'));
     const unchangedMs = child === null ? 0 : child?.ageMs;
     states.set(id, { state: STATES.get(letter) ?? letter, leads: leader === 'L', unchangedMs });

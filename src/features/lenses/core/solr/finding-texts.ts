@@ -1,4 +1,4 @@
-/** The texts of the Solr lens's findings. test/products/solr.test.ts reproduces them and runs their commands. */
+/** The findings of the Solr lens. The product tests reproduce them with a real Solr and run their commands. */
 
 export const FINDINGS = {
   nodeGone: {

@@ -17,11 +17,11 @@ const grace = span(RESTART_GRACE_MS);
 interface Analysis extends Cloud, Transitions {
   readonly tree: Tree;
   readonly shards: readonly Shard[];
-  /** The URL of a Collections API request to a live node. */
+  /** Builds the URL of a Collections API request to a live Solr node. */
   readonly formatUrl: (action: string, parameters: Readonly<Record<string, string>>) => string;
 }
 
-/** Causes come before their consequences. */
+/** Returns the findings, with causes listed before their consequences. */
 export function findProblems(cloud: Cloud, shards: readonly Shard[], tree: Tree): LensFinding[] {
   const [node = 'HOST:8983_solr'] = cloud.live?.keys() ?? [];
   // A node name is `HOST:PORT_CONTEXT`, with the slashes of the context path encoded.
@@ -63,7 +63,7 @@ function findNodeProblems({ shards, restartingNodes, formatUrl }: Analysis): Len
   const restarting = gone.filter(isRestarting);
   const isReplaceable = redundant.some((replica) => !isRestarting(replica));
   return [
-    // The steps after the first replace a replica.
+    // Only the first step applies unless a replica can safely be replaced.
     ...finding('nodeGone', down, describe(down)).map((each) =>
       isReplaceable ? each : { ...each, steps: each.steps.slice(0, 1) },
     ),

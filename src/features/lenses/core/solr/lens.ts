@@ -1,4 +1,4 @@
-/** SolrCloud: nodes, shards and their leaders, the overseer, config sets. */
+/** Defines the lens for SolrCloud: Solr nodes, shards and their leaders, the overseer, and config sets. */
 
 import type { CopyState, LensTable } from '../../contract.ts';
 import { asObject, fieldsOf } from '../kit/fields.ts';

@@ -1,4 +1,4 @@
-/** Tells the side effects of a routine restart or a new collection from failures of SolrCloud. */
+/** Distinguishes SolrCloud failures from the temporary effects of a routine restart or a new collection. */
 
 import { grouped } from '../kit/report.ts';
 import { ELECTION_GRACE_MS, isRecent, RESTART_GRACE_MS } from '../kit/restarts.ts';
@@ -13,7 +13,7 @@ export interface Transitions {
   readonly restartingNodes: ReadonlySet<string>;
   readonly isElectingOverseer: boolean;
   readonly isElectingLeader: (shard: Shard) => boolean;
-  /** For a replica that is not active on a live node. */
+  /** Returns whether an inactive replica on a live Solr node is probably still starting. */
   readonly isStarting: (replica: Replica) => boolean;
 }
 

@@ -1,4 +1,4 @@
-/** ZooKeeper's own nodes: the members of the ensemble, and quotas (Quotas, StatsTrack). */
+/** Defines the lens for ZooKeeper's system znodes: the ensemble's members and its quotas (Quotas, StatsTrack). */
 
 import type { LensFinding, Phrase } from '../../contract.ts';
 import { limitedPath, parseQuota, QUOTA_ROOT, statsPath } from '../../../../core/model/quota-nodes.ts';
@@ -17,9 +17,9 @@ const MEASURES = [
 ] as const;
 const finding = findingsBy(FINDINGS);
 
-/** One measure of one quota. */
+/** The znode count limit or the byte limit of one quota. */
 interface Limit {
-  /** The path that is limited. */
+  /** The path to which the quota applies. */
   readonly name: string;
   readonly path: string;
   readonly measure: 'count' | 'bytes';
@@ -55,7 +55,7 @@ export const zooKeeper: Lens = {
     const config = await tree.read('config');
     const members = readMembers(tree, config?.text ?? '');
     const voters = members.filter(({ votes }) => votes).length;
-    // With groups and weights, a quorum is no simple majority.
+    // With groups and weights, a quorum is not a simple majority.
     const spare = voters === 0 || /^group\./m.test(config?.text ?? '') ? undefined : Math.floor((voters - 1) / 2);
     const limits = (await readLimits(tree)).sort((a, b) => b.share - a.share);
     return {
@@ -96,7 +96,9 @@ export const zooKeeper: Lens = {
   },
 };
 
-/** Empty if a `server.` line cannot be parsed, because a partial list would give a wrong quorum size. */
+/**
+ * Returns an empty list if any `server.` line cannot be parsed, because a partial list would give a wrong quorum size.
+ */
 function readMembers(tree: Tree, config: string): EnsembleMember[] {
   const lines = config
     .split('\n')
@@ -108,7 +110,10 @@ function readMembers(tree: Tree, config: string): EnsembleMember[] {
   return [];
 }
 
-/** @param limits the fullest first @returns undefined if the usage of any quota is unknown */
+/**
+ * @param limits The limits, sorted with the fullest first.
+ * @returns Undefined if the usage of any quota is unknown.
+ */
 function describeFullest(limits: readonly Limit[], allSeen: boolean): Phrase | undefined {
   const [fullest] = limits;
   if (fullest === undefined) return namesOr([], allSeen);
@@ -135,7 +140,7 @@ async function limitsOf(tree: Tree, name: string, path: string): Promise<Limit[]
   const stats = parseQuota((await tree.read(statsPath(name)))?.data ?? null);
   const isOrphan = (await tree.stat(name)) === null;
   return MEASURES.flatMap(([measure, hard]) => {
-    // Where there is a hard limit, servers do not look at the soft one (ZooKeeperServer.checkQuota).
+    // Servers ignore the soft limit if a hard limit is set (ZooKeeperServer.checkQuota).
     const isHard = (limits.get(hard) ?? -1) >= 0;
     const most = limits.get(isHard ? hard : measure) ?? -1;
     const used = stats.get(measure);

@@ -1,4 +1,4 @@
-/** The words of the lens on `/zookeeper`. */
+/** The texts of the lens for `/zookeeper`. */
 
 import type { NodeKind } from '../kit/lens.ts';
 
@@ -98,7 +98,7 @@ export const FINDINGS = {
     title: ['{voters} voters survive no more failures than {fewer}', '{voters} 个投票成员的容错能力与 {fewer} 个相同'],
     text: ['A quorum is more than half of them.', '法定人数须超过半数。'],
   },
-  // It stays inferred, because the znode does not show whether reconfig is enabled.
+  // This finding is only inferred, because the znode does not show whether reconfig is enabled.
   anyAddress: {
     tone: 'risky',
     title: [

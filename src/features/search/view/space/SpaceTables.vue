@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The largest subtrees, values and lists of children below a path. */
+/** Shows tables of the largest subtrees, values and child lists below a path. */
 import { computed, ref } from 'vue';
 import type { Bulk, SpaceReport, Subtree } from '../../contract.ts';
 import { visible } from '../../../../core/model/visible-text.ts';

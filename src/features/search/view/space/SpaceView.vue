@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What fills the tree. A small one is counted, of a large one a sample comes first; on production nothing is read unasked. */
+/**
+ * The size analysis view. A small tree is scanned completely, and a large tree is sampled first. On a production
+ * connection, no scan starts until the user requests it.
+ */
 import { computed, ref, watch } from 'vue';
 import { visible } from '../../../../core/model/visible-text.ts';
 import { isWithin, nodeName, pathLineage } from '../../../../core/model/zpath.ts';
@@ -23,7 +26,7 @@ import { childrenIn, nearLimit, partsOf, type Measure, type NearLimit } from './
 import SpaceTables from './SpaceTables.vue';
 import TreeMap from './TreeMap.vue';
 
-/** Up to here counting costs about what a sample does. */
+/** Up to this size, a full scan costs about the same as sampling. */
 const COUNTED_UP_TO = 20_000;
 const FINDINGS_MAX = 4;
 
@@ -40,11 +43,11 @@ const { space } = store.of(connectionId);
 const { walk } = space;
 const by = ref<Measure>('bytes');
 const selected = ref<string | null>(null);
-/** Nodes at the path, as the server counts them. */
+/** The number of znodes in the subtree according to the server, or null if it is unknown. */
 const cost = ref<number | null>(null);
 
 const children = computed(() => (space.report === null ? [] : childrenIn(space.report, space.path, by.value)));
-/** Undefined where the report says nothing of what is in it. */
+/** The size of the current subtree. It is undefined if the report has no details about that subtree's contents. */
 const whole = computed(() => {
   if (space.report?.total.path === space.path) return space.report.total;
   return space.report?.subtrees.find(

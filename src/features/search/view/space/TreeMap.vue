@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The parts of a subtree by area. A click selects, a double click goes in; the table below does the same by keys. */
+/**
+ * Shows the parts of a subtree as a treemap. A click selects a tile and a double click drills down. The table below
+ * offers the same actions by keyboard.
+ */
 import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
 import type { Subtree } from '../../contract.ts';
 import { visible } from '../../../../core/model/visible-text.ts';
@@ -10,7 +13,7 @@ import type { Measure, NearLimit } from './space-rows.ts';
 import { tiled } from './tiles.ts';
 
 const HEIGHT_PX = 260;
-/** Smaller ones could not be pointed at, and are drawn as one. */
+/** Smaller tiles would be too small to click, so they are merged into one tile. */
 const SHARE_MIN = 0.002;
 
 const { whole, parts, by, near } = defineProps<{

@@ -1,4 +1,4 @@
-/** What a report on space says of one subtree. */
+/** Derives the rows for one subtree from a size analysis report. */
 
 import type { Bulk, SpaceReport, Subtree } from '../../contract.ts';
 import { parentPath } from '../../../../core/model/zpath.ts';
@@ -6,13 +6,13 @@ import { parentPath } from '../../../../core/model/zpath.ts';
 export type Measure = 'bytes' | 'nodes';
 export type Nearness = 'wrong' | 'risky';
 
-/** The children that the report has, the largest first. */
+/** Returns the children of `path` that the report contains, largest first. */
 export const childrenIn = ({ subtrees }: SpaceReport, path: string, by: Measure): Subtree[] =>
   subtrees.filter((each) => parentPath(each.path) === path).sort((a, b) => b[by] - a[by]);
 
 /**
- * The parts of a subtree, down to where its bulk is: one that takes more than half gives way to its own parts, unless
- * what fills it is single values or is spread over many children.
+ * Breaks a subtree down to show where most of its size is. A part that takes more than half of the total is replaced by
+ * its children, unless its size comes from single values or is spread over many children.
  */
 export function partsOf(report: SpaceReport, whole: Subtree, by: Measure): Subtree[] {
   const opened = (part: Subtree): Subtree[] => {
@@ -25,7 +25,11 @@ export function partsOf(report: SpaceReport, whole: Subtree, by: Measure): Subtr
     .sort((a, b) => b[by] - a[by]);
 }
 
-/** Red only for what fails already: what comes near is a warning, as in Health. @param share of a limit */
+/**
+ * Returns an error at or above the limit, and a warning above half of the limit, as the Health view does.
+ *
+ * @param share The size as a fraction of the limit.
+ */
 export const nearness = (share: number): Nearness | null => (share >= 1 ? 'wrong' : share > 0.5 ? 'risky' : null);
 
 export interface NearLimit extends Bulk {
@@ -33,7 +37,7 @@ export interface NearLimit extends Bulk {
   readonly tone: Nearness;
 }
 
-/** Values and lists that take more than half of a reply, the worst first. */
+/** Returns the values and child lists that use more than half of jute.maxbuffer, largest first. */
 export const nearLimit = (report: SpaceReport, juteMaxBuffer: number): NearLimit[] =>
   (['values', 'lists'] as const)
     .flatMap((what) =>

@@ -1,4 +1,7 @@
-/** Sizes as rectangles that fill another one, each as square as it gets (the squarified treemap of Bruls, Huizing and van Wijk). */
+/**
+ * Divides a rectangle into tiles that are as square as possible (the squarified treemap algorithm of Bruls, Huizing and
+ * van Wijk).
+ */
 
 export interface Box {
   readonly x: number;
@@ -7,7 +10,10 @@ export interface Box {
   readonly height: number;
 }
 
-/** @param sizes above zero, the largest first @returns a box for each, in their order */
+/**
+ * @param sizes Positive sizes in descending order.
+ * @returns One rectangle for each size, in the same order.
+ */
 export function tiled(sizes: readonly number[], within: Box): Box[] {
   let { x, y, width, height } = within;
   const scale = (width * height) / sizes.reduce((sum, size) => sum + size, 0);
@@ -39,7 +45,10 @@ export function tiled(sizes: readonly number[], within: Box): Box[] {
   return boxes;
 }
 
-/** A strip takes the next one as long as that makes its worst shape better. */
+/**
+ * Returns the number of tiles for the next strip. Tiles are added as long as the strip's worst aspect ratio does not
+ * get worse.
+ */
 function stripLength(areas: readonly number[], side: number): number {
   let sum = 0;
   let best = Infinity;

@@ -1,20 +1,20 @@
 /**
- * The sasl scheme in ACLs (SASLAuthenticationProvider). Apache's server knows it only where zoo.cfg says
+ * The sasl scheme in ACLs (SASLAuthenticationProvider). Apache's server supports it only if zoo.cfg contains
  * `authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider`.
  */
 
 import type { AuthProvider } from '../provider.ts';
 
-/** @param anyUserId zookeeper.letAnySaslUserDoX: an id in an ACL that stands for every SASL user */
+/** @param anyUserId An ACL id that matches every SASL user (zookeeper.letAnySaslUserDoX), or null. */
 export function saslProvider(anyUserId: string | null): AuthProvider {
   return {
     scheme: 'sasl',
-    // A Kerberos principal (KerberosName): a plain name, or name[/host]@realm.
+    // The id must be a Kerberos principal (KerberosName): a plain name, or name[/host]@realm.
     isValid: (id) => !id.includes('@') || /^[^/@]*(\/[^/@]*)?@[^/@]*$/.test(id),
     matches: (held, expression) =>
       held === 'super' || held === expression || (anyUserId !== null && expression === anyUserId),
     authenticates: true,
-    // An auth packet proves nothing: only the exchange of tokens does.
+    // An auth packet cannot grant a SASL identity. Only the SASL token exchange can.
     authenticate: () => null,
     userName: (id) => id,
   };

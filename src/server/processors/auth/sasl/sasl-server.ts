@@ -1,20 +1,20 @@
-/** SASL for the connections of one server: who may log in, and what a login gives (ZooKeeperServer.processSasl). */
+/** Handles the SASL logins of a server's clients and grants the resulting identities (ZooKeeperServer.processSasl). */
 
 import type { Id } from '../../../../core/model/acl.ts';
 import { withIdentities } from '../access-control.ts';
 import { SUPER } from '../digest-provider.ts';
 import { DigestMd5Exchange, type SaslAnswer, type SaslTools } from '../../../../core/wire/sasl/digest-md5-server.ts';
 
-/** What the exchange needs of a connection, and changes in it. */
+/** The connection state that the SASL exchange reads and updates. */
 export interface SaslConnection {
   identities: readonly Id[];
   saslExchange: DigestMd5Exchange | null;
 }
 
 export interface SaslOptions {
-  /** superUser and superUser.N: who may do everything. */
+  /** The SASL users that have all permissions (superUser and superUser.N). */
   readonly saslSuperUsers: ReadonlySet<string>;
-  /** allowSaslFailedClients */
+  /** Whether a client stays connected after a failed login (allowSaslFailedClients). */
   readonly saslFailedMayStay: boolean;
 }
 
@@ -29,7 +29,7 @@ export class SaslServer {
     this.#tools = tools;
   }
 
-  /** Takes a client's token; a login that is complete adds its identity to the connection. */
+  /** Processes a token from the client. When the login completes, the identity is added to the connection. */
   next(connection: SaslConnection, token: Uint8Array): SaslAnswer {
     connection.saslExchange ??= new DigestMd5Exchange(this.#tools);
     const answer = connection.saslExchange.next(token);

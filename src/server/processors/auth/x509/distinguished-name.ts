@@ -1,7 +1,7 @@
 /**
- * Whether a text is a name that may stand in an ACL of the x509 scheme: what Java's X500Principal(String) takes, with
- * its peculiarities (sun.security.x509: X500Name.parseDN, RDN, AVA; measured on Java 17). Nothing but the answer is
- * needed: ids are compared as texts.
+ * Validates the ids of x509 ACLs. It accepts exactly what Java's X500Principal(String) accepts, including its quirks
+ * (X500Name.parseDN, RDN and AVA in sun.security.x509, as observed on Java 17). Names are only validated, not parsed,
+ * because ids are compared as strings.
  */
 
 import { derElement } from '../../../../core/base/der.ts';
@@ -31,15 +31,15 @@ const KEYWORDS: ReadonlySet<string> = new Set([
   'SERIALNUMBER',
 ]);
 const OID = /^(?:[01]\.(?:0*[0-3]?\d)|2\.\d+)(?:\.\d+)*$/;
-/** What may stand behind a backslash, besides two hex digits. */
+/** The characters that may follow a backslash, in addition to a pair of hex digits. */
 const MAY_BE_ESCAPED = ',=\n+<>#;\\" ';
-/** The same within quotes. */
+/** The characters that may follow a backslash inside quotes. */
 const MAY_BE_ESCAPED_IN_QUOTES = ',=\n+<>#;\\"';
 const MUST_BE_ESCAPED = ',+<>;"';
 const ENDS = ',+;';
 const HEX = /^[0-9a-fA-F]$/;
 
-/** True when Java reads the text as a distinguished name. */
+/** Returns whether Java accepts the text as a distinguished name. */
 export function isDistinguishedName(text: string): boolean {
   if (text === '') return true;
   return split(text, (char) => char === ',' || char === ';', isEscapedSeparator).every(isRelativeName);
@@ -53,7 +53,7 @@ function isRelativeName(text: string): boolean {
   ).every(isAttribute);
 }
 
-/** Parts between separators that are neither escaped nor between quotes. */
+/** Splits the text at separators that are neither escaped nor quoted. */
 function split(
   text: string,
   separates: (char: string) => boolean,
@@ -76,7 +76,7 @@ function split(
   return [...out, text.slice(start)];
 }
 
-/** A quote behind a backslash does not count, whatever stands before the backslash. */
+/** Counts unescaped quotes. Any quote after a backslash counts as escaped, even if the backslash itself is escaped. */
 function countQuotes(text: string, from: number, to: number): number {
   let count = 0;
   for (let at = from; at < to; at++) {
@@ -85,7 +85,10 @@ function countQuotes(text: string, from: number, to: number): number {
   return count;
 }
 
-/** Behind one backslash; behind several when all of them since the last separator are an odd number. */
+/**
+ * A separator is escaped if it follows one backslash. If it follows several, the total number of backslashes since the
+ * previous separator must be odd.
+ */
 function isEscapedSeparator(text: string, at: number, searched: number): boolean {
   if (at < 1 || text[at - 1] !== '\\') return false;
   if (at === 1 || text[at - 2] !== '\\') return true;
@@ -113,7 +116,7 @@ function isHexValue(text: string): boolean {
   return derElement(bytes)?.bytes.length === bytes.length;
 }
 
-/** The length of an escape sequence at a backslash; 0 when it is none. */
+/** Returns the length of the escape sequence that starts at `at`, or 0 if it is invalid. */
 function escapeLength(text: string, at: number, allowed: string): number {
   const next = text.charAt(at + 1);
   if (next === '') return 0;
@@ -131,7 +134,7 @@ function isQuoted(text: string): boolean {
   return at < text.length && /^[ \n]*$/.test(text.slice(at + 1));
 }
 
-/** Ends at a separator: what stands behind one that was not taken as such is not looked at. */
+/** Validates an unquoted value up to the first separator. Any text after that separator is not checked. */
 function isPlain(text: string): boolean {
   let at = 0;
   while (at < text.length && (at === 0 || !ENDS.includes(text.charAt(at)))) {

@@ -1,14 +1,14 @@
 /**
- * The name of a certificate's owner in the form that Java gives it, which is the id of the x509 scheme
- * (X509AuthenticationProvider.getClientId; X500Principal.getName(), RFC 2253 section 2): the last part first, few
- * words for attributes and numbers for all others, whose values then stand as the hex of their DER.
+ * Formats a certificate's subject as Java does, which gives the id of the x509 scheme
+ * (X509AuthenticationProvider.getClientId, X500Principal.getName(), RFC 2253 section 2). The components appear in
+ * reverse order. An attribute without a keyword is written as its OID, and its value as hex-encoded DER.
  */
 
 import { toHex } from '../../../../core/base/bytes.ts';
 import { DerTag, derElement, derElements, derOid, type DerElement } from '../../../../core/base/der.ts';
 import { decodeUtf8 } from '../../../../core/base/text.ts';
 
-/** The attributes that RFC 2253 has words for. */
+/** The attributes for which RFC 2253 defines a keyword. */
 const WORDS: ReadonlyMap<string, string> = new Map([
   ['2.5.4.3', 'CN'],
   ['2.5.4.6', 'C'],
@@ -21,18 +21,16 @@ const WORDS: ReadonlyMap<string, string> = new Map([
   ['0.9.2342.19200300.100.1.1', 'UID'],
 ]);
 
-/** PrintableString, T61String, IA5String, GeneralString, BMPString and UTF8String; Java reads all of them as UTF-8. */
+/**
+ * The tags of PrintableString, T61String, IA5String, GeneralString, BMPString and UTF8String. Java reads all of them as
+ * UTF-8.
+ */
 const TEXT_TAGS: ReadonlySet<number> = new Set([0x13, 0x14, 0x16, 0x1b, 0x1e, DerTag.utf8String]);
 const ESCAPED = /[,=+<>#;"\\]/g;
-/** Where the subject stands among the fields of a certificate, which may begin with a version. */
+/** The index of the subject among a certificate's fields, not counting the optional version field. */
 const SUBJECT_AFTER_VERSION = 4;
 
-/**
- * The owner's name from a certificate.
- *
- * @param certificate in DER
- * @returns null when it is no certificate
- */
+/** Returns the subject name of a DER-encoded certificate, or null if the bytes are not a certificate. */
 export function certificateOwner(certificate: Uint8Array): string | null {
   const toBeSigned = derElement(derElement(certificate)?.contents ?? certificate);
   const fields = toBeSigned === null ? null : derElements(toBeSigned.contents);
@@ -41,11 +39,7 @@ export function certificateOwner(certificate: Uint8Array): string | null {
   return subject?.tag === DerTag.sequence ? principalName(subject.contents) : null;
 }
 
-/**
- * A name from the elements of its SEQUENCE.
- *
- * @returns null when it is malformed
- */
+/** Formats an X.500 name from the contents of its DER SEQUENCE. Returns null if the name is malformed. */
 export function principalName(contents: Uint8Array): string | null {
   const sets = derElements(contents);
   if (sets === null) return null;
@@ -67,7 +61,9 @@ function attributeText(attribute: DerElement): string | null {
   return `${word}=${escaped(decodeUtf8(value.contents))}`;
 }
 
-/** Blanks and carriage returns are escaped where they stand at an end (sun.security.x509.AVA.toRFC2253String). */
+/**
+ * Spaces and carriage returns are escaped only at the start and end of a value (sun.security.x509.AVA.toRFC2253String).
+ */
 function escaped(text: string): string {
   const inner = text.replace(ESCAPED, '\\$&').replaceAll('\0', '\\00');
   const lead = /^[ \r]*/.exec(inner)?.[0].length ?? 0;

@@ -1,4 +1,4 @@
-/** The options for Kerberos and Kubernetes. */
+/** Tests the command-line options for Kerberos and Kubernetes. */
 
 import { expect, test } from 'vitest';
 import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
@@ -9,7 +9,7 @@ import { removeTemporaryDirectory, temporaryDirectory } from '../../../../suppor
 const copy = (...options: readonly string[]) =>
   readCommandLine(['copy', 'zk:2181', '/a', 'zk:2181', '/b', ...options], '0');
 
-test('each side may have its own', () => {
+test('the source and the target can have separate Kerberos and Kubernetes options', () => {
   expect(
     copy('--kube-namespace', 'orders', '--kube-context-to', 'shop', '--server-principal-from', 'zk@A.TEST'),
   ).toMatchObject({
@@ -29,11 +29,11 @@ test.each([
   [['--kube-context', ''], '--kube-context is empty'],
   [['--kube-namespace', 'Orders'], 'small letters'],
   [['--server-principal', 'zk/a b'], 'SERVICE[/HOST][@REALM]'],
-])('%j is refused', (options, message) => {
+])('the options %j are rejected with a usage error', (options, message) => {
   expect(copy(...options)).toMatchObject({ exitCode: 2, err: expect.stringContaining(message) });
 });
 
-test('the same command in another cluster is another job', async () => {
+test('the same command in another Kubernetes cluster uses another job folder', async () => {
   const home = temporaryDirectory();
   const first = await openJobFolder(home, { ...(copy() as TransferCommand), networks: [undefined, 'staging'] });
   const second = await openJobFolder(home, { ...(copy() as TransferCommand), networks: [undefined, 'production'] });

@@ -1,4 +1,4 @@
-/** Where passwords of the command line come from, and where they do not go. */
+/** Tests where the CLI gets passwords from, and that child processes do not inherit them. */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +23,7 @@ function file(name: string, bytes: string | Uint8Array): string {
   return join(folder, name);
 }
 
-test('a side has its own before what is for both, a value goes before a file', () => {
+test('a per-side password overrides the shared one, even if it comes from a file', () => {
   const env = {
     ZOOSCOPE_SASL_PASSWORD: 'both',
     ZOOSCOPE_SASL_PASSWORD_TO: 'second',
@@ -46,19 +46,19 @@ test.each([
   ['as big-endian UTF-16', Buffer.from('\ufeffpass word \r\n', 'utf16le').swap16()],
   ['as PowerShell writes it', Buffer.from('\ufeffpass word \r\n', 'utf16le')],
   ['without an end of line', 'pass word '],
-])('a file %s', (name, bytes) => {
+])('a password file is read correctly %s', (name, bytes) => {
   expect(passwordsOf({ ZOOSCOPE_CA_PASSWORD_FILE: file(name, bytes) }, nobody)('TO').given('trustFile')).toBe(
     'pass word ',
   );
 });
 
-test('a file that is not there, or begins with an empty line, is named with its variable', () => {
+test('the error for a missing or empty password file names the variable', () => {
   const given = (name: string) => () => passwordsOf({ ZOOSCOPE_SSH_PASSWORD_FILE: name }, nobody)('TO').given('ssh');
   expect(given(join(folder, 'none'))).toThrow(/^ZOOSCOPE_SSH_PASSWORD_FILE: .*none/);
   expect(given(file('empty', '\npassword'))).toThrow(/^ZOOSCOPE_SSH_PASSWORD_FILE: the first line of .*empty is empty/);
 });
 
-test('credentials of the environment may stand in a file, too', () => {
+test('ZOOSCOPE_AUTH_FILE supplies credentials from a file', () => {
   const env = { ZOOSCOPE_AUTH_FILE: file('auth', '\ufeffdigest:ann:one\r\n\r\ndigest:bob:t:wo\r\n') };
   expect(readAuthVariable(env, 'ZOOSCOPE_AUTH')).toStrictEqual([
     { scheme: 'digest', credentials: 'ann:one' },
@@ -67,7 +67,7 @@ test('credentials of the environment may stand in a file, too', () => {
   expect(() => readAuthVariable({ ZOOSCOPE_AUTH_FILE: join(folder, 'none') }, 'ZOOSCOPE_AUTH')).toThrow(/none/);
 });
 
-test('whoever is asked is asked once for both sides; nobody there: the variable is named', async () => {
+test('the user is prompted once for both sides, and without a terminal the error names the variable', async () => {
   const asked: string[] = [];
   const terminal: Terminal = {
     ...nobody,
@@ -85,7 +85,7 @@ test('whoever is asked is asked once for both sides; nobody there: the variable 
   );
 });
 
-test('nobody there: all that are missing are named at once, of a typed connection and of a saved one', async () => {
+test('without a terminal, one error lists all missing passwords, for typed and saved connections', async () => {
   const [ca, cert] = ['trust-pkcs12.jks', 'keys-java8.p12'].map((name) =>
     join(import.meta.dirname, '../../../../vectors/key-files', name),
   ) as [string, string];
@@ -122,7 +122,7 @@ test('nobody there: all that are missing are named at once, of a typed connectio
   );
 });
 
-test('what is started from here inherits no password', () => {
+test('passwords are removed from the environment that child processes inherit', () => {
   const env: NodeJS.ProcessEnv = {
     PATH: '/bin',
     ZOOSCOPE_HOME: '/h',

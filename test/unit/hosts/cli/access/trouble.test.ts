@@ -1,11 +1,11 @@
-/** What is said of an ensemble that is not reached. */
+/** Tests the messages about an unreachable ensemble. */
 
 import { expect, test } from 'vitest';
 import type { Connection, ConnectionEvents, Transport } from '../../../../../src/core/client/transport.ts';
 import { listening } from '../../../../../src/app/cli/access/help.ts';
 import { troubleOf } from '../../../../../src/app/cli/access/trouble.ts';
 
-/** Ways that end as the test says. */
+/** Creates diagnostics on a fake transport whose connections the test closes. */
 function ways() {
   let events: ConnectionEvents | null = null;
   const transport: Transport = {
@@ -26,7 +26,7 @@ function ways() {
 const BASTION = 'SSH to bastion: the connection was refused';
 const DATA = new Uint8Array(1);
 
-test('the last reason of each server, servers with the same one together', () => {
+test('the failure text has each server\'s last reason, and groups servers with the same reason', () => {
   const { news, begin } = ways();
   expect(news.trouble()).toBeNull();
   begin('a').events.onClose('refused');
@@ -38,7 +38,7 @@ test('the last reason of each server, servers with the same one together', () =>
   expect(news.trouble()).toBe(BASTION);
 });
 
-test('is over when a server speaks, and comes back when it is lost', () => {
+test('the failure text is cleared when a server responds, and returns when that connection is lost', () => {
   const { news, begin } = ways();
   begin('a').events.onClose('refused');
   const session = begin('b');
@@ -55,7 +55,7 @@ test('is over when a server speaks, and comes back when it is lost', () => {
   expect(news.trouble()).toBe('b:1: refused');
 });
 
-test('of two ensembles it is said which one is meant', () => {
+test('with two ensembles, the failure text says which one failed', () => {
   expect(troubleOf(null, BASTION, false)).toBe(BASTION);
   expect(troubleOf(null, BASTION, true)).toBe(`second ensemble: ${BASTION}`);
   expect(troubleOf('a:1: refused', BASTION, true)).toBe(`first ensemble: a:1: refused; second ensemble: ${BASTION}`);

@@ -1,4 +1,4 @@
-/** Commands that look, at servers that do not answer as they should. */
+/** Tests the read-only CLI commands against servers that misbehave or do not respond. */
 
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
@@ -37,11 +37,11 @@ function frameOf(...ints: number[]): Buffer {
   return frame;
 }
 
-/** Gives sessions, and answers each request with that code; null: not at all. */
+/** Starts a server that grants sessions and replies to each request with `code()`, or not at all if that is null. */
 const answering = (code: () => number | null): Promise<string> =>
   listen((socket) =>
     socket.once('data', (first: Buffer) => {
-      // A four-letter word.
+      // A non-zero first byte means a four-letter command.
       if (first[0] !== 0) return void socket.end();
       socket.write(frameOf(0, 30_000, 0, 1, 16, 0, 0, 0, 0));
       socket.on('data', (bytes: Buffer) => {
@@ -75,7 +75,7 @@ async function look(
   return { exitCode, said };
 }
 
-test('a reason is said after a second, once; silence after ten, counted from the last answer', async () => {
+test('the wait reporter prints a failure reason once after a second, and reports ten seconds without a reply', async () => {
   const clock = fakeClock();
   const said = [] as string[];
   const client = {
@@ -104,7 +104,7 @@ test('a reason is said after a second, once; silence after ten, counted from the
   expect(clock.timers).toBe(0);
 });
 
-test('a port that speaks HTTP is named', async () => {
+test('the error says so when the port speaks HTTP', async () => {
   const server = await listen((socket) => socket.once('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')));
   expect(await look(['locks', server])).toEqual({
     exitCode: 1,
@@ -112,7 +112,7 @@ test('a port that speaks HTTP is named', async () => {
   });
 });
 
-test.each([['locks'], ['who', '/a']])('%s names a chroot that does not exist', async (verb, ...rest) => {
+test.each([['locks'], ['who', '/a']])('%s reports a chroot that does not exist', async (verb, ...rest) => {
   const server = await answering(() => ErrorCode.NoNode);
   expect(await look([verb, `${server}/app`, ...rest])).toEqual({
     exitCode: 1,
@@ -121,7 +121,7 @@ test.each([['locks'], ['who', '/a']])('%s names a chroot that does not exist', a
 });
 
 test.each([['locks'], ['sessions'], ['who', '/a']])(
-  'one signal ends %s while no request is answered',
+  'one signal stops %s while the server does not reply',
   async (verb, ...rest) => {
     const end = new AbortController();
     const server = await answering(() => {
@@ -132,13 +132,13 @@ test.each([['locks'], ['sessions'], ['who', '/a']])(
   },
 );
 
-test('the small clients begin below a root that may not be read', async () => {
+test('the demo clients start even if the root is not readable', async () => {
   const end = new AbortController();
   const command = { kind: 'demo', connect: await answering(() => ErrorCode.NoAuth), exitWithParent: false } as const;
   expect(await runDemo({ command, stderr: () => end.abort(), signal: end.signal })).toBe(0);
 });
 
-test('each loss of the connection is said, and what came of it', async () => {
+test('the wait reporter prints each connection loss and its outcome', async () => {
   const clock = fakeClock();
   const said = [] as string[];
   const client = {
@@ -166,7 +166,7 @@ test('each loss of the connection is said, and what came of it', async () => {
   ]);
 });
 
-test('a server that hangs up at once may be at its maxClientCnxns', async () => {
+test('the error suggests maxClientCnxns when the server closes the connection immediately', async () => {
   const server = await listen((socket) => socket.destroy());
   expect((await look(['locks', server, '--timeout', '1'])).said).toMatch(/cannot be reached: .*maxClientCnxns/);
 });

@@ -1,4 +1,4 @@
-/** How commands say the way to their ensembles. */
+/** Tests the command-line options that say how to reach an ensemble. */
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -9,13 +9,13 @@ import { removeTemporaryDirectory, temporaryDirectory } from '../../../../suppor
 const read = (...argv: string[]) => readCommandLine(argv, '1.2.3', {});
 const PLAIN = { connection: null, tls: false, ca: null, cert: null, key: null, sasl: null, ssh: null };
 
-describe('one ensemble', () => {
-  test('is reached by plain TCP unless something is said', () => {
+describe('a command on one ensemble', () => {
+  test('uses plain TCP by default', () => {
     const command = read('export', 'a:1', '/x', '-o', 'f');
     expect(command.kind === 'transfer' && 'accessFrom' in command.settings).toBe(false);
   });
 
-  test('by TLS, SASL and SSH; files mean TLS and are absolute', () => {
+  test('accepts TLS, SASL and SSH options, and certificate files imply TLS and become absolute paths', () => {
     expect(read('delete', 'a', '/x', '--recursive', '--tls')).toMatchObject({
       settings: { accessTo: { ...PLAIN, tls: true } },
     });
@@ -36,7 +36,7 @@ describe('one ensemble', () => {
     });
   });
 
-  test('a saved connection stands for the connect string, too', () => {
+  test('takes the connect string from a saved connection', () => {
     expect(read('export', '/x', '-o', 'f', '--connection', 'orders')).toMatchObject({
       task: { from: { connect: '(saved)', path: '/x' } },
       settings: { accessFrom: { connection: 'orders' } },
@@ -47,8 +47,8 @@ describe('one ensemble', () => {
   });
 });
 
-describe('two ensembles', () => {
-  test('share what is said for both, and each may have its own', () => {
+describe('a command on two ensembles', () => {
+  test('applies shared options to both sides, and per-side options to one', () => {
     expect(read('copy', 'a', '/x', 'b', '/y', '--ca', '/ca', '--cert-to', '/c')).toMatchObject({
       settings: { accessFrom: { tls: true, ca: '/ca', cert: null }, accessTo: { tls: true, ca: '/ca', cert: '/c' } },
     });
@@ -67,12 +67,12 @@ describe('two ensembles', () => {
     [['a:1', '/x', '/y', '--connection-to', 'o'], { a: { connect: 'a:1' }, b: { connect: '(saved)', path: '/y' } }],
     [['/x', 'b:1', '/y', '--connection-from', 'o'], { a: { connect: '(saved)' }, b: { connect: 'b:1', path: '/y' } }],
     [['/x', '/y', '--connection', 'o'], { a: { connect: '(saved)' }, b: { connect: '(saved)' } }],
-  ])('of diff are told apart: %j', (words, task) => {
+  ])('assigns the diff arguments %j to the right sides', (words, task) => {
     expect(read('diff', ...words)).toMatchObject({ task });
   });
 });
 
-describe('a word of diff that may be a path and names an export', () => {
+describe('a diff argument that could be a znode path or an export file', () => {
   let folder: string;
   beforeAll(() => {
     folder = temporaryDirectory();
@@ -84,7 +84,7 @@ describe('a word of diff that may be a path and names an export', () => {
   const saved = (path: string) => ({ connect: '(saved)', path });
 
   test.each(['a.jsonl', 'a.jsonl.gz', 'a.jsonl.zst', 'a.gz', 'a.zst', 'a.json'])(
-    'is that file beside a saved connection: %s',
+    'is a file next to a saved connection if it exists and is named %s',
     (name) => {
       const file = join(folder, name);
       expect(read('diff', file, '/', '--connection', 'o')).toMatchObject({ task: { a: { file }, b: saved('/') } });
@@ -96,14 +96,14 @@ describe('a word of diff that may be a path and names an export', () => {
   );
 
   test.each(['plain', 'folder.json', 'none.jsonl'])(
-    'is a path where it is no file, or not named like an export: %s',
+    'is a znode path if it is not a file with an export extension: %s',
     (name) => {
       const path = join(folder, name);
       expect(read('diff', path, '/', '--connection', 'o')).toMatchObject({ task: { a: saved(path), b: saved('/') } });
     },
   );
 
-  test('is a path behind a connect string', () => {
+  test('is a znode path after a connect string', () => {
     const path = join(folder, 'a.jsonl');
     expect(read('diff', 'a:1', path, '/y', '--connection-to', 'o')).toMatchObject({
       task: { a: { connect: 'a:1', path }, b: saved('/y') },
@@ -124,7 +124,7 @@ test.each([
   ['diff', 'a:1', '/x', 'f', '--connection', 'o'],
   ['diff', 'a:1', '/x', '/y', '--connection', 'o'],
   ['diff', '/x', 'a:1', '/y', '--connection-from', 'p', '--connection-to', 'o'],
-])('a saved login does not go to a host that was typed: %s %s %s %s %s %s', (...argv) => {
+])('a saved login is never sent to a typed host: %s %s %s %s %s %s', (...argv) => {
   expect(read(...argv)).toMatchObject({
     kind: 'end',
     exitCode: 2,
@@ -134,7 +134,7 @@ test.each([
   });
 });
 
-test('serve opens what is reached so', () => {
+test('serve accepts the same access options', () => {
   expect(read('serve', '--connect', 'a:1', '--tls')).toStrictEqual({
     kind: 'serve',
     host: '127.0.0.1',
@@ -145,21 +145,21 @@ test('serve opens what is reached so', () => {
   expect(read('serve', '--connection', 'orders')).toMatchObject({ connect: null, access: { connection: 'orders' } });
 });
 
-/** The commands whose first line of help names a connect string, or that have an option for one. */
+/** Returns the help texts of the commands that take a connect string as an argument or an option. */
 const taking = (): readonly string[] => {
   const help = (...argv: string[]): string => {
     const command = read(...argv);
     return command.kind === 'end' ? command.out : '';
   };
   const names = [...help('--help').matchAll(/^ {2}([a-z]+) /gm)].map(([, name = '']) => name);
-  // `demo` goes to servers of this machine alone.
+  // `demo` connects only to servers on this machine.
   return names
     .filter((name) => name !== 'demo')
     .map((name) => help(name, '--help'))
     .filter((text) => /<connect>|<hosts>|<sides\.\.\.>/.test(text));
 };
 
-test('every command that takes a connect string takes the options', () => {
+test('every command that takes a connect string has the access options', () => {
   const helps = taking();
   expect(helps.map((text) => text.split(' ')[2])).toStrictEqual([
     'serve',
@@ -198,7 +198,7 @@ test.each([
   [['serve', '--passphrase=geheim']],
   [['export', 'a', '/x', '-o', 'f', '--sasl', 'ann:geheim']],
   [['export', 'a', '/x', '-o', 'f', '--ssh', 'ann:geheim@host']],
-])('there is no option for a password, and what was typed is not repeated: %j', (argv) => {
+])('a password on the command line is rejected and not echoed: %j', (argv) => {
   const command = read(...argv);
   expect(command).toMatchObject({
     kind: 'end',
@@ -218,6 +218,6 @@ test.each([
   [['export', 'a', '/x', '-o', 'f', '--tls-from'], /unknown option '--tls-from'/],
   [['serve', '--tls'], /go with --connect/],
   [['serve', '--connect', 'a', '--connection', 'o'], /in place of --connect/],
-])('a mistake costs exit code 2 and one line: %j', (argv, err) => {
+])('a usage error exits with code 2: %j', (argv, err) => {
   expect(read(...argv)).toMatchObject({ kind: 'end', exitCode: 2, err: expect.stringMatching(err) });
 });

@@ -1,4 +1,4 @@
-/** The small clients on a tree in memory and a clock that the test moves. */
+/** Tests the demo clients on an in-memory tree with a manual clock. */
 
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -57,7 +57,7 @@ function openClient(): FakeZooKeeper {
 }
 const begin = (...doings: ((hand: Hand) => Promise<void>)[]): void =>
   void lives.push(...doings.map((doing) => live({ openClient, clock, random, signal: end.signal }, doing)));
-/** Starts these clients, and waits until their first requests have been answered. */
+/** Starts these clients and waits until their first requests are answered. */
 async function stand(all: typeof STANDING): Promise<void> {
   begin(...all.map((who) => (hand: Hand) => standOnce(hand, who)));
   do await settle();
@@ -67,7 +67,7 @@ const text = (path: string): string => new TextDecoder().decode(ensemble.node(pa
 const line = (folder: string): string[] =>
   inSequence(ensemble.children(folder)).map((name) => text(`${folder}/${name}`));
 
-/** Who was first at each second. */
+/** Advances the clock, and returns the first entry of the folder's queue at each second. */
 async function watched(folder: string, seconds: number): Promise<(string | undefined)[]> {
   const seen = [];
   for (let second = 0; second < seconds; second++) {
@@ -77,7 +77,7 @@ async function watched(folder: string, seconds: number): Promise<(string | undef
   return seen;
 }
 
-test('three workers hold the lock in turns, 15 to 30 seconds each, with few requests', async () => {
+test('three workers take turns holding the lock for 15 to 30 seconds, with few requests', async () => {
   await stand(workers);
   const seen = await watched(LOCK, 180);
   const turns = seen.filter((who, second) => who !== seen[second - 1]);
@@ -88,7 +88,7 @@ test('three workers hold the lock in turns, 15 to 30 seconds each, with few requ
   expect(requests / 180).toBeLessThan(1);
 });
 
-test('whoever loses its node stands behind the others; a folder that was deleted is made again', async () => {
+test('a worker whose znode is deleted rejoins at the back, and a deleted parent is recreated', async () => {
   await stand(workers);
   await clock.advance(1_000);
   ensemble.remove(`${LOCK}/${inSequence(ensemble.children(LOCK))[0]}`);
@@ -113,7 +113,7 @@ test.each(['3.9.5', '3.4.14'])('a lost reply to create leaves no second znode on
   expect([lost, line(LOCK)]).toEqual([1, ['worker-1']]);
 });
 
-test('an expired session is followed by another', async () => {
+test('a client opens a new session after its session expires', async () => {
   await stand(workers.slice(0, 1));
   await clock.advance(1_000);
   ensemble.remove(`${LOCK}/${ensemble.children(LOCK)[0]}`);
@@ -122,13 +122,13 @@ test('an expired session is followed by another', async () => {
   expect([clients.length, line(LOCK)]).toEqual([2, ['worker-1']]);
 });
 
-test('instances of services wait for nobody', async () => {
+test('service instances register without waiting for each other', async () => {
   await stand(STANDING.filter(({ folder }) => folder.startsWith('/services')));
   await clock.advance(1_000);
   expect(['catalogue', 'payment'].map((name) => ensemble.children(`/services/${name}`).length)).toEqual([2, 1]);
 });
 
-test('what the sample tree has in their places goes, also that of earlier releases; the rest stays', async () => {
+test('only the sample tree\'s placeholders are removed, including those of earlier releases', async () => {
   const client = openClient();
   const sample = readFileSync(new URL('../../../../../resources/sample-tree.json', import.meta.url), 'utf8');
   await writeSampleTree(client, await parseSampleTree(sample, nodeHash));
@@ -146,8 +146,8 @@ test('what the sample tree has in their places goes, also that of earlier releas
   await client.close();
 });
 
-describe('lasting nodes', () => {
-  test('the queue is never empty and never long, and jobs of others stay', async () => {
+describe('the demo\'s persistent znodes', () => {
+  test('keep the queue length within its bounds, and leave other clients\' jobs alone', async () => {
     ensemble.put('/queue/job-0000000000', 'mine');
     begin(produceOnce, consumeOnce);
     const lengths = new Set<number>();
@@ -163,7 +163,7 @@ describe('lasting nodes', () => {
     ]);
   });
 
-  test('the setting changes until somebody writes another text', async () => {
+  test('include a setting that is updated until another client overwrites it', async () => {
     begin(tuneOnce);
     await watched('/', 60);
     expect(text(SETTING.path)).toMatch(SETTING.form);
@@ -174,7 +174,7 @@ describe('lasting nodes', () => {
   });
 });
 
-test('the command takes servers of this machine, and nothing else', () => {
+test('the demo command accepts only servers on this machine', () => {
   const read = (...argv: string[]) => readCommandLine(['demo', ...argv], '1.2.3');
   expect(read('localhost:2181,[::1]:2182/app')).toStrictEqual({
     kind: 'demo',

@@ -3,7 +3,7 @@ import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
 
 const read = (...argv: string[]) => readCommandLine(['ensemble', ...argv], '1.2.3');
 
-test('leaves to the directory what is not said', () => {
+test('the ensemble command leaves unspecified options null, so that the directory can supply them', () => {
   expect(read()).toStrictEqual({
     kind: 'ensemble',
     servers: null,
@@ -17,7 +17,7 @@ test('leaves to the directory what is not said', () => {
   });
 });
 
-test('takes everything that can be said', () => {
+test('the ensemble command parses every option', () => {
   expect(
     read(
       '--servers',
@@ -51,11 +51,11 @@ test.each([
   [['--exec', 'npm test'], { kind: 'exec', line: 'npm test' }],
   [['--detach'], { kind: 'detach' }],
   [['--stop', '--dir', 'here'], { kind: 'stop' }],
-])('%j: how long it lives', (argv, mode) => {
+])('the options %j select the run mode', (argv, mode) => {
   expect(read(...argv)).toMatchObject({ kind: 'ensemble', mode });
 });
 
-test('prints its help', () => {
+test('the ensemble command prints its help', () => {
   expect(read('--help')).toMatchObject({
     kind: 'end',
     exitCode: 0,
@@ -64,7 +64,7 @@ test('prints its help', () => {
   });
 });
 
-describe('a mistake costs exit code 2 and one line', () => {
+describe('a usage error', () => {
   test.each([
     [['x'], /too many arguments/],
     [['--servers', '0'], /from 1 to 9/],
@@ -81,7 +81,7 @@ describe('a mistake costs exit code 2 and one line', () => {
     [['--exec', 'true', '--detach'], /only one of --exec, --detach and --stop/],
     [['--exec', 'true', '--json'], /ZOOKEEPER_CONNECT has the servers/],
     [['--nodes', '3'], /unknown option '--nodes'/],
-  ])('%j', (argv, message) => {
+  ])('exits with code 2 and prints one line for %j', (argv, message) => {
     const result = read(...argv);
     expect(result).toMatchObject({ kind: 'end', exitCode: 2, out: '', err: expect.stringMatching(message) });
     expect((result as { err: string }).err).toMatch(/^zooscope: [^\n]+\n$/);

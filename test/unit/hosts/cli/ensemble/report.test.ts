@@ -33,15 +33,15 @@ test.each([
     'exit code 1: Unrecognized option: -Xbogus',
   ],
   ['nothing that looks like a reason', 'exit code 1; its log'],
-])('finds the reason in a log', (log, reason) => {
+])('the start failure message takes the reason from the server log', (log, reason) => {
   const text = said(log);
   expect(text).toContain(`server 2 did not start: ${reason}`);
   expect(text).toMatch(/; its log: \/d\/server-2\/server\.log$/);
   expect(text).not.toContain('\n');
 });
 
-test('names the signal, and cuts what is too long', () => {
-  // A local server logs its everyday work as well, which is no reason.
+test('the start failure message names the signal and truncates a long reason', () => {
+  // A local server also logs routine info lines, which are not a failure reason.
   expect(said('zooscope: warn: a disk is slow\nzooscope: info: a leader is elected')).toContain(
     'exit code 1: warn: a disk is slow; its log',
   );
@@ -50,7 +50,7 @@ test('names the signal, and cuts what is too long', () => {
   expect(said(`zooscope: ${'x'.repeat(5_000)}`).length).toBeLessThan(600);
 });
 
-test('the usual directory tells the shape', () => {
+test('the default directory name reflects the number of servers and observers', () => {
   expect(usualName({ servers: 3, observers: 0 })).toBe('servers-3');
   expect(usualName({ servers: 5, observers: 2 })).toBe('servers-5-observers-2');
 });

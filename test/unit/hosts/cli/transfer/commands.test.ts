@@ -25,7 +25,7 @@ const task = (...argv: string[]) => {
 const live = (connect: string, path: string) => ({ kind: 'live', connect, path });
 const file = (name: string, part = '') => ({ kind: 'file', file: name, part });
 
-test('each command, with nothing but what it needs', () => {
+test('each transfer command parses with only its required arguments', () => {
   expect(read(['export', 'a:1', '/x', '-o', 'f'])).toStrictEqual({
     kind: 'transfer',
     settings: SETTINGS,
@@ -55,7 +55,7 @@ test('each command, with nothing but what it needs', () => {
   expect(task('diff', 'f', 'g')).toStrictEqual({ verb: 'diff', a: file('f'), b: file('g') });
 });
 
-test('the sides of diff are told apart by how many words there are, and by a slash', () => {
+test('diff identifies its sides by the number of arguments and by a leading slash', () => {
   const sides = (...words: string[]) => task('diff', ...words);
   expect(sides('a:1', '/x', 'b:2/root', '/y')).toMatchObject({ a: live('a:1', '/x'), b: live('b:2/root', '/y') });
   expect(sides('a:1', '/x', '/tmp/f')).toMatchObject({ a: live('a:1', '/x'), b: file('/tmp/f') });
@@ -66,7 +66,7 @@ test('the sides of diff are told apart by how many words there are, and by a sla
   });
 });
 
-test('what can be said besides', () => {
+test('the optional flags of the transfer commands are parsed', () => {
   expect(
     read([
       'copy',
@@ -127,7 +127,7 @@ test('what can be said besides', () => {
   });
 });
 
-test('credentials may stand in the environment, one a line; what is on the command line goes before', () => {
+test('credentials can come from the environment, one per line, and the command line overrides them', () => {
   const env = { ZOOSCOPE_AUTH: 'digest:u:p\ndigest:v:q\n', ZOOSCOPE_AUTH_TO: 'digest:t:r' };
   const both = [
     { scheme: 'digest', credentials: 'u:p' },
@@ -148,7 +148,7 @@ test('credentials may stand in the environment, one a line; what is on the comma
   expect(JSON.stringify(bad)).not.toContain('secretword');
 });
 
-describe('a mistake costs exit code 2 and one line', () => {
+describe('a usage error', () => {
   test.each([
     [['export', 'a', '/x'], /required option '-o, --output <file>'/],
     [['export', 'a:99999', '/x', '-o', 'f'], /99999/],
@@ -166,13 +166,13 @@ describe('a mistake costs exit code 2 and one line', () => {
     [['diff', 'a', '/x', 'b', '/y', 'z'], /Two sides are needed/],
     [['diff', 'f', '/x', 'g', '/y/'], /must not end with \//],
     [['diff', 'f', 'g', '--resume'], /unknown option '--resume'/],
-  ])('%j', (argv, message) => {
+  ])('exits with code 2 and prints one line for %j', (argv, message) => {
     const result = read(argv);
     expect(result).toMatchObject({ kind: 'end', exitCode: 2, out: '', err: expect.stringMatching(message) });
     expect((result as { err: string }).err).toMatch(/^zooscope: [^\n]+\n$/);
   });
 
-  test('a wrong credential is not repeated', () => {
+  test('does not echo an invalid credential', () => {
     const result = read(['export', 'a', '/x', '-o', 'f', '--auth', 'topsecret']);
     expect(result).toMatchObject({
       exitCode: 2,
@@ -182,7 +182,7 @@ describe('a mistake costs exit code 2 and one line', () => {
   });
 });
 
-test('help tells the exit codes', () => {
+test('the help of each transfer command lists the exit codes', () => {
   for (const verb of ['export', 'import', 'copy', 'move', 'delete', 'diff']) {
     expect(read([verb, '--help'])).toMatchObject({
       kind: 'end',

@@ -9,7 +9,7 @@ afterEach(() => void vi.useRealTimers());
 const progress = (nodes: number): JobProgress =>
   ({ state: 'running', phase: 'running', nodes, bytes: 0, counts: {} }) as unknown as JobProgress;
 
-test('after a signal what is under way is waited for while something comes, and no longer', async () => {
+test('after a signal, the command waits for work in flight only while it makes progress', async () => {
   let signal: (exitCode: number) => void = () => undefined;
   const exits: number[] = [];
   const signals = {

@@ -1,4 +1,4 @@
-/** What a command that is not on a terminal says while it runs. */
+/** Tests the progress output of a command that is not attached to a terminal. */
 
 import { expect, test } from 'vitest';
 import { progressLine } from '../../../../../src/features/transfer/cli/progress.ts';
@@ -6,7 +6,7 @@ import type { JobProgress } from '../../../../../src/core/transfer/api.ts';
 
 const COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
 
-/** Shows a state each 250 ms, and gives what was written with the second in which it was. */
+/** Reports a state every 250 ms, and returns each written line prefixed with its time in seconds. */
 function during(
   ms: number,
   at: (elapsedMs: number) => {
@@ -42,17 +42,17 @@ function during(
   return written;
 }
 
-test('an ensemble that does not answer is told within two seconds, with the reason as soon as there is one', () => {
+test('an unresponsive ensemble is reported within two seconds, and its reason as soon as it is known', () => {
   const told = during(9_000, (ms) => ({ state: 'waiting', ...(ms < 5_000 ? {} : { trouble: 'a:1: refused' }) }));
   expect(told).toEqual(['2 zooscope: 0 nodes, 0/s, waiting for the ensemble', '5 zooscope: waiting: a:1: refused']);
 });
 
-test('one that refuses is told after a second', () => {
+test('a refused connection is reported after one second', () => {
   expect(during(4_000, () => ({ state: 'waiting', trouble: 'a:1: refused' }))).toEqual([
     '1 zooscope: waiting: a:1: refused',
   ]);
 });
 
-test('one that answers soon is no news', () => {
+test('a short wait is not reported', () => {
   expect(during(9_000, (ms) => (ms < 1_000 ? { state: 'waiting' } : { state: 'running', nodes: ms }))).toEqual([]);
 });

@@ -74,7 +74,7 @@ interface Seen {
 }
 type Play = (deps: JobDeps, signal: (exitCode: number) => void) => JobEnd | Promise<JobEnd>;
 
-/** Runs a command line on a job that does what the test says. */
+/** Runs a command line with a fake job whose behaviour the test defines. */
 async function run(
   argv: readonly string[],
   play: Play,
@@ -176,11 +176,11 @@ describe('the exit code', () => {
       1,
     ],
     ['nothing there', COPY, failed(new KeeperError(-101, '/x')), 2],
-  ] as const)('%s', async (_what, argv, result, code) => {
+  ] as const)('is correct for the case "%s"', async (_what, argv, result, code) => {
     expect((await run(argv, () => result)).code).toBe(code);
   });
 
-  test('nodes that the policy skip leaves are no failure', async () => {
+  test('is 0 when --policy skip skips znodes', async () => {
     const leave = item({ action: 'leave', reason: 'exists', differences: ['data'] });
     const result = await run([...COPY, '--policy', 'skip'], ({ onItems }) => {
       onItems([leave, leave]);
@@ -190,7 +190,7 @@ describe('the exit code', () => {
   });
 });
 
-test('a node whose ACL was not carried is no success', async () => {
+test('the exit code is 1 if a znode\'s ACL was not transferred', async () => {
   for (const [reason, code] of [
     ['aclMasked', 1],
     ['aclNotSet', 1],
@@ -202,9 +202,9 @@ test('a node whose ACL was not carried is no success', async () => {
   }
 });
 
-describe('a deletion', () => {
+describe('a recursive delete', () => {
   const DELETE = ['delete', 'a:1', '/app/old', '--recursive'];
-  test('is refused where nobody can be asked', async () => {
+  test('requires --yes or --dry-run without a terminal', async () => {
     expect(await run(DELETE, () => end())).toMatchObject({
       code: 2,
       work: null,
@@ -221,7 +221,7 @@ describe('a deletion', () => {
     ['/app/old', 2],
     ['', 2],
     [null, 2],
-  ])('asks for the name of the node: %j', async (answer, code) => {
+  ])('prompts for the znode\'s name, and handles the answer %j', async (answer, code) => {
     let asked = '';
     const terminal = {
       isTty: true,
@@ -245,7 +245,7 @@ describe('an interrupted run', () => {
     return lines;
   };
 
-  test('is gone on with, or begun again, only when that is said', async () => {
+  test('is resumed or restarted only with the matching flag', async () => {
     expect(await run(COPY, stop)).toMatchObject({ code: 3, out: expect.stringContaining('--resume goes on') });
     expect(await run(COPY, () => end())).toMatchObject({
       code: 2,
@@ -265,7 +265,7 @@ describe('an interrupted run', () => {
     expect(await run(COPY, () => end())).toMatchObject({ code: 0 });
   });
 
-  test('that had not begun yet leaves nothing to go on with', async () => {
+  test('leaves nothing to resume if it had not started work', async () => {
     const refused: Play = async ({ log }) => {
       await log?.replace(['job']);
       return failed(new UsageError('Unreachable', 'a:1: not reached'));
@@ -274,7 +274,7 @@ describe('an interrupted run', () => {
     expect((await run(COPY, () => end())).code).toBe(0);
   });
 
-  test('belongs to its command: another one begins by itself', async () => {
+  test('does not affect a different command', async () => {
     await run(COPY, stop);
     expect((await run(['copy', 'a:1', '/x', 'b:2', '/z'], () => end())).code).toBe(0);
     expect(await run([...COPY, '--no-acl'], () => end())).toMatchObject({ code: 0 });
@@ -296,7 +296,7 @@ describe('an interrupted run', () => {
     expect(inherited.err).not.toContain('open to everyone');
   });
 
-  test('of a file that was changed since is another command', async () => {
+  test('does not apply after the input file has changed', async () => {
     const file = join(home, 'f');
     writeFileSync(file, 'one');
     const argv = ['import', file, 'a:1', '/x'];
@@ -305,7 +305,7 @@ describe('an interrupted run', () => {
     expect((await run(argv, () => end())).code).toBe(0);
   });
 
-  test('the same command does not run twice at a time', async () => {
+  test('is locked, so the same command cannot run twice concurrently', async () => {
     const result = await run(COPY, async () => {
       expect(await run(COPY, () => end())).toMatchObject({ code: 2, err: expect.stringContaining('running already') });
       return end();
@@ -313,7 +313,7 @@ describe('an interrupted run', () => {
     expect(result.code).toBe(0);
   });
 
-  test('a dry run and a comparison leave nothing', async () => {
+  test('is never recorded for a dry run or a diff', async () => {
     const play: Play = (deps) => (expect(deps.log).toBeNull(), end());
     await run([...COPY, '--dry-run'], play);
     await run(['diff', 'a', '/x', 'b', '/y'], play);
@@ -321,7 +321,7 @@ describe('an interrupted run', () => {
   });
 });
 
-test('a signal ends in a known state, a second one at once', async () => {
+test('the first signal cancels the job cleanly, and the second exits immediately', async () => {
   const result = await run(COPY, (_deps, signal) => {
     signal(130);
     signal(130);
@@ -336,7 +336,7 @@ test('a signal ends in a known state, a second one at once', async () => {
   expect(readdirSync(join(home, 'transfers'))).toHaveLength(1);
 });
 
-test('the report names what failed, and sums up', async () => {
+test('the report lists the failures and a summary', async () => {
   const result = await run(COPY, ({ onItems, onProgress }) => {
     onProgress(progress());
     onItems([
@@ -372,7 +372,7 @@ copy a:1 /x to b:2 /y: stopped
 `);
 });
 
-test('a dry run and a comparison list every node that differs', async () => {
+test('a dry run and a diff list every znode that differs', async () => {
   const play: Play = ({ onItems }) => {
     onItems([
       item({}),
@@ -390,13 +390,13 @@ test('a dry run and a comparison list every node that differs', async () => {
   );
 });
 
-test('JSON: one object a line', async () => {
+test('--json prints one object per line', async () => {
   const result = await run([...COPY, '--json', '--quiet'], ({ onItems, onProgress }) => {
     onProgress(progress());
     onItems([item({}), item({ path: 'of\u2028two\u2029ends' })]);
     return failed(new UsageError('Unreachable', 'gone'));
   });
-  // What Node's readline takes for the end of a line, too.
+  // Node's readline also treats U+2028 and U+2029 as line ends.
   expect(result.out.trimEnd().split(/[\n\u2028\u2029]/)).toHaveLength(3);
   const lines = result.out
     .trimEnd()
@@ -419,7 +419,7 @@ test('JSON: one object a line', async () => {
   expect(JSON.parse(refused.out)).toMatchObject({ type: 'end', state: 'refused', failure: { code: 'NotConfirmed' } });
 });
 
-test('progress: written over on a terminal, sparse elsewhere, none when quiet', async () => {
+test('progress overwrites one line on a terminal, is sparse elsewhere, and is off with --quiet', async () => {
   const play: Play = ({ onProgress, onItems }) => {
     onProgress(progress());
     onItems([]);
@@ -439,14 +439,14 @@ test('progress: written over on a terminal, sparse elsewhere, none when quiet', 
   expect((await run([...COPY, '--quiet'], play, { columns: 80 })).err).not.toContain('nodes');
 });
 
-describe('an ensemble that is not reached', () => {
-  /** The real job, which is less patient. */
+describe('an unreachable ensemble', () => {
+  /** Uses the real job with a shorter connection timeout. */
   const impatient: Partial<RunTransferOptions> = {
     createJob: (work, options, deps) => createJob(work, options, { ...deps, patienceMs: 3_500 }),
   };
   const never: Play = () => end();
 
-  test('is waited for with what is wrong, said once, and again at the end', async () => {
+  test('is reported with its reason once while waiting, and again at the end', async () => {
     installNodeText();
     const server = `127.0.0.1:${await freePort()}`;
     const refused = `${server}: connection refused (nothing listens there)`;
@@ -459,7 +459,7 @@ describe('an ensemble that is not reached', () => {
     expect(out).not.toContain('not reached');
   }, 15_000);
 
-  test('is told from the other one', async () => {
+  test('is identified as the first or the second ensemble', async () => {
     installNodeText();
     const one = `127.0.0.1:${await freePort()}`;
     const other = `127.0.0.1:${await freePort()}`;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { bytesText, countText, nodesText, timeText } from '../../../../../src/app/cli/text-format.ts';
 
-test('numbers, sizes and times as people read them', () => {
+test('counts, byte sizes and durations are formatted for display', () => {
   expect([0, 999, 1000, 1234567].map(countText)).toStrictEqual(['0', '999', '1,000', '1,234,567']);
   expect([0, 1, 2].map(nodesText)).toStrictEqual(['0 nodes', '1 node', '2 nodes']);
   expect([0, 999, 1000, 1_048_575, 2.5e12].map(bytesText)).toStrictEqual([
